@@ -4,9 +4,10 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from datetime import datetime, timedelta
 
+from cachetools import FIFOCache
+
 from bot.ports import Undelivered
 from bot.requests import NO_PROFILE, Hints
-from bot.sending.bounded_dict import BoundedDict
 
 RETRY_DELAY = timedelta(minutes=1)
 """The delay after a failed lookup, so that a platform's outage does not slow down every command."""
@@ -29,7 +30,7 @@ class LookupCache[T]:
         self._now = now
         self._default = default
         self._lifetime = lifetime
-        self._entries = BoundedDict[str, tuple[datetime, T]](MAX_CACHE_ENTRIES)
+        self._entries = FIFOCache[str, tuple[datetime, T]](MAX_CACHE_ENTRIES)
 
     async def get(self, key: str, fetch: Callable[[], Awaitable[T]]) -> T:
         """Returns the cached result for `key`, and calls `fetch` if it is missing or has expired.

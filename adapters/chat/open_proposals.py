@@ -5,10 +5,11 @@ pressing a button, the request does not say which message has the buttons. The a
 replaces it with a card that has none.
 """
 
+from cachetools import FIFOCache
+
 from bot.domain.people.people import IdentityKey
 from bot.facts.questions import NEVER_MIND_BUTTON, find_question
 from bot.requests import Args, Reply
-from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card
 
 MAX_REMEMBERED_PEOPLE = 10_000
@@ -18,7 +19,7 @@ class OpenProposals:
     """The last proposal to each person. It is kept in memory, so it knows only this process's messages."""
 
     def __init__(self) -> None:
-        self._latest = BoundedDict[IdentityKey, tuple[str, set[tuple[str, ...]]]](MAX_REMEMBERED_PEOPLE)
+        self._latest = FIFOCache[IdentityKey, tuple[str, set[tuple[str, ...]]]](MAX_REMEMBERED_PEOPLE)
         """For each person, the message's id and the (command, *arguments) of each of its buttons."""
 
     def remember(self, person: IdentityKey, reply: Reply, message_id: str) -> None:

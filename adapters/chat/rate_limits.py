@@ -3,7 +3,8 @@
 import time
 from collections.abc import Callable, Hashable
 
-from bot.sending.bounded_dict import BoundedDict
+from cachetools import LRUCache
+
 from bot.sending.buckets import Rate, TokenBucket
 
 MAX_BUCKETS = 20_000
@@ -26,12 +27,15 @@ class RateLimiter:
     ) -> None:
         self._rate = rate
         self._clock = clock
-        self._buckets = BoundedDict[Hashable, TokenBucket](max_buckets)
+        self._buckets = LRUCache[Hashable, TokenBucket](max_buckets)
 
     def take(self, key: Hashable) -> float:
         """Takes a token and returns 0; if there is none, returns the seconds until the next."""
         now = self._clock()
-        bucket = self._buckets[key] = self._buckets.get(key) or TokenBucket(self._rate)
+        try:
+            bucket = self._buckets[key]
+        except KeyError:
+            bucket = self._buckets[key] = TokenBucket(self._rate)
         if not (wait := bucket.find_wait(now)):
             bucket.take(now)
         return wait

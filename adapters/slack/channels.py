@@ -12,6 +12,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
+from cachetools import FIFOCache
 from slack_sdk.web.async_client import AsyncWebClient
 
 from adapters.chat.json_fields import value_at
@@ -20,7 +21,6 @@ from adapters.slack.api import call_slack
 from adapters.slack.plain_text import escape_text
 from bot.ports import Gone
 from bot.requests import Request
-from bot.sending.bounded_dict import BoundedDict
 
 DIRECT_MESSAGE_PREFIX = "D"
 """The start of the id of a DM, whether it is with the bot or between two people."""
@@ -41,7 +41,7 @@ class Channels:
         # its default, and raises nothing.
         self._bot_chats = LookupCache(now, default="", lifetime=timedelta(days=30))
         # The ids of DMs between two people. It serves as a set, so the values are None.
-        self._between_people = BoundedDict[str, None](MAX_CACHE_ENTRIES)
+        self._between_people = FIFOCache[str, None](MAX_CACHE_ENTRIES)
 
     async def can_post(self, channel: str) -> bool:
         """Whether the bot can post in a conversation. Raises `Undelivered` if Slack does not say."""

@@ -7,13 +7,14 @@ key. If it then fails, Slack sends it again with the same id, so it still holds 
 
 from dataclasses import dataclass
 
+from cachetools import FIFOCache
+
 from adapters.chat.changes import PlatformChanges
 from adapters.slack.interactions import IncomingMessage
 from bot.domain.keys import join_key
 from bot.domain.prose import Run
 from bot.domain.spelling import hash_text
 from bot.requests import Request, Written
-from bot.sending.bounded_dict import BoundedDict
 
 MAX_CACHED_CLAIMS = 1_000
 
@@ -44,7 +45,7 @@ class FirstEvents:
 
     def __init__(self, changes: PlatformChanges | None) -> None:
         self._changes = changes
-        self._cache = BoundedDict[str, str](MAX_CACHED_CLAIMS)
+        self._cache = FIFOCache[str, str](MAX_CACHED_CLAIMS)
 
     async def claim(self, mention: IncomingMessage) -> FirstEvent:
         """Returns the first event for this version of a message, which may be this one.

@@ -8,10 +8,11 @@ opens the command's empty form.
 import secrets
 from dataclasses import replace
 
+from cachetools import FIFOCache
+
 from adapters.slack.button_data import fits_in_button
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.requests import Args, Request
-from bot.sending.bounded_dict import BoundedDict
 
 MAX_STORED_BUTTONS = 200
 _OPENER_FIELD = "opener"
@@ -21,7 +22,7 @@ class FormOpeners:
     """The oversized buttons of one workspace, by user and token."""
 
     def __init__(self) -> None:
-        self._buttons = BoundedDict[tuple[str, str], tuple[str, ...]](MAX_STORED_BUTTONS)
+        self._buttons = FIFOCache[tuple[str, str], tuple[str, ...]](MAX_STORED_BUTTONS)
 
     def pack(self, button: tuple[str, ...], user: str, form_command: str) -> tuple[str, ...]:
         """Returns `button`, which is a command and its arguments, or a short substitute if it is too long."""

@@ -27,6 +27,7 @@ from typing import NamedTuple
 
 import orjson
 from aiohttp import BytesPayload, ClientError, ClientSession
+from cachetools import FIFOCache
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 from yarl import URL
 
@@ -47,7 +48,6 @@ from bot.domain.refusal import command_hint
 from bot.phrases import Localizer, Localizers
 from bot.ports import Undelivered
 from bot.requests import Reply, Request
-from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, Code, Form, Language, View
 
 log = logging.getLogger("plenary.slack")
@@ -92,10 +92,11 @@ class Replies:
         self.openers = FormOpeners()  # the arguments that are too long for *Open form* buttons
         self.proposals = OpenProposals()  # our questions that a typed “yes” can still answer
         # The language of each user's last reply.
-        self._spoken = BoundedDict[str, Language](MAX_CACHE_ENTRIES)
+        self._spoken = FIFOCache[str, Language](MAX_CACHE_ENTRIES)
+        self._last_language: Language = ""  # of the last reply to anybody
         # The `ts` (Slack's message id) of our answer to each message, by `Request.origin`.
-        self._answers = BoundedDict[str, str](MAX_CACHE_ENTRIES)
-        self._prerendered = BoundedDict[str, _Prerendered](MAX_PRERENDERED_CARDS)  # by request id
+        self._answers = FIFOCache[str, str](MAX_CACHE_ENTRIES)
+        self._prerendered = FIFOCache[str, _Prerendered](MAX_PRERENDERED_CARDS)  # by request id
 
     def prerender(self, view: View, request: Request) -> None:
         """Renders a view in advance, and raises if that fails. A card's result is cached for sending."""
@@ -116,7 +117,7 @@ class Replies:
         """Returns the text and the blocks of a reply. A form becomes a button that opens it."""
         view = reply.view
         target = self._build_render_target(request)
-        self._spoken[request.identity.user] = view.language
+        self._spoken[request.identity.user] = self._last_language = view.language
         if isinstance(view, Form):
             # `opens` is the command that opens the form, with its arguments. By default the button repeats
             # the request.
@@ -135,7 +136,7 @@ class Replies:
 
         It has the language of the person's last reply, or otherwise the last one used in this workspace.
         """
-        language = self._spoken.get(request.identity.user) or next(reversed(self._spoken.values()), "")
+        language = self._spoken.get(request.identity.user) or self._last_language
         return self._localizers(language)
 
     def render_modal(self, view: View, request: Request, step_url: str = "") -> Json:

@@ -20,6 +20,8 @@ from datetime import datetime
 from typing import Any
 from urllib.parse import quote
 
+from cachetools import FIFOCache
+
 from adapters.microsoft import LOGIN_RETRY_SECONDS
 from adapters.teams import TeamsConnection
 from adapters.teams.api import Connector
@@ -41,7 +43,6 @@ from bot.ports import Address, ContentRejected, Deferred, Gone, Uncertain, Undel
 from bot.ports.files import ByteStream
 from bot.ports.messenger import Connection
 from bot.ports.rosters import ChannelAccess, RosterPage
-from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, View
 
 log = logging.getLogger("plenary.teams")
@@ -60,7 +61,7 @@ class TeamsMessenger:
         self._connection = connector.connection
         self._localizers = localizers
         self._now = now
-        self._private_chat_ids = BoundedDict[IdentityKey, str](MAX_CACHED_CHATS)
+        self._private_chat_ids = FIFOCache[IdentityKey, str](MAX_CACHED_CHATS)
         self._tenants_without_targeting: set[str] = set()
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002

@@ -25,6 +25,8 @@ from enum import Enum, auto
 from functools import partial
 from typing import Any
 
+from cachetools import FIFOCache
+
 from adapters.chat.background import TEMPORARY_ERRORS, BackgroundTasks, send_with_retries
 from adapters.chat.changes import PlatformChanges
 from adapters.chat.open_proposals import OpenProposals, build_closed_card
@@ -38,7 +40,6 @@ from adapters.teams.spans import Audience
 from bot.phrases import Localizers, gettext_noop
 from bot.ports import Gone, Undelivered
 from bot.requests import Reply
-from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, Form, View
 
 MAX_TRACKED_REPLIES = 10_000  # limits both the pending replies and the remembered message ids
@@ -79,7 +80,7 @@ class Replies:
         self._messengers = messengers
         self._localizers = localizers
         self._changes = changes
-        self._reply_ids = BoundedDict[str, str](MAX_TRACKED_REPLIES)
+        self._reply_ids = FIFOCache[str, str](MAX_TRACKED_REPLIES)
         """The id of our reply to each message in a private chat, for editing it if that message is edited."""
         self.proposals = OpenProposals()
         self._background_tasks = BackgroundTasks(

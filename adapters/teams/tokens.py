@@ -16,13 +16,13 @@ from typing import Any, TypeGuard
 import aiohttp
 import jwt
 import orjson
+from cachetools import FIFOCache
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPublicKey
 from jwt.types import Options
 
 from adapters.chat.asgi import RequestRejected
 from adapters.teams import TeamsConnection
 from adapters.teams.clouds import CLOUDS
-from bot.sending.bounded_dict import BoundedDict
 
 ISSUERS = frozenset(cloud.issuer for cloud in CLOUDS.values())
 ALGORITHM = "RS256"
@@ -203,7 +203,7 @@ class TokenVerifier:
     ) -> None:
         self._now = now
         self._connections = {connection.app_id: connection for connection in connections}
-        self._verified = BoundedDict[bytes, VerifiedToken](MAX_CACHED_TOKENS)
+        self._verified = FIFOCache[bytes, VerifiedToken](MAX_CACHED_TOKENS)
         """The valid tokens, by the hash of their header."""
         # When the keys change, tokens signed with old keys must be checked again.
         self._keys = {

@@ -9,6 +9,8 @@ from datetime import datetime
 from functools import cached_property
 from typing import Any, Concatenate
 
+from cachetools import FIFOCache
+
 from adapters.web.retrying import RetryingPageStore
 from bot.ports import Overloaded, Transaction
 
@@ -30,7 +32,7 @@ class SlowLane:
         self._lock = asyncio.Lock()
         self._waiting_reads: dict[Hashable, asyncio.Task[Any]] = {}
         self._cache_version: Hashable = None
-        self._cache: dict[Hashable, Any] = {}
+        self._cache = FIFOCache[Hashable, Any](MAX_CACHED_VALUES)
 
     @cached_property
     def for_files(self) -> SlowLane:
@@ -48,15 +50,12 @@ class SlowLane:
         version = (store_version, minute)
         if version != self._cache_version:
             self._cache_version = version
-            self._cache = {}
+            self._cache = FIFOCache(MAX_CACHED_VALUES)
         cache = self._cache  # another request may replace `_cache` while this one waits for its read
         key = (build, args)
         if key not in cache:
             cache[key] = await self.read(build, *args)
         value: T = cache[key]
-        if len(cache) > MAX_CACHED_VALUES:
-            oldest_key = next(iter(cache))
-            del cache[oldest_key]
         return value
 
     async def read[**P, T](

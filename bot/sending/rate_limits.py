@@ -5,10 +5,11 @@ connection has one bucket for posts, one for edits, and one for each conversatio
 sends through a connection, so the counts in its memory are complete.
 """
 
+from cachetools import LRUCache
+
 from bot.domain.people.people import Platform
 from bot.ports import EMAIL_TENANT, Address
 from bot.ports.messenger import Connection, MessengerCall
-from bot.sending.bounded_dict import BoundedDict
 from bot.sending.buckets import Rate, TokenBucket
 
 _MAX_BUCKETS = 10_000
@@ -58,7 +59,7 @@ class CallBudgets:
 
     def __init__(self) -> None:
         # The key is (platform, tenant, call) for a tenant, and (platform, tenant, "", id) for a conversation.
-        self._buckets = BoundedDict[tuple[str, ...], TokenBucket](_MAX_BUCKETS)
+        self._buckets = LRUCache[tuple[str, ...], TokenBucket](_MAX_BUCKETS)
         # When each pause ends. The key is (platform, tenant), or (platform, tenant, call) for one kind of
         # call.
         self._paused: dict[tuple[str, ...], float] = {}
@@ -135,11 +136,11 @@ class CallBudgets:
         A new bucket is full, because it has been refilling for ever. After `take_over`, it instead starts
         with `tokens` at the time when the other replica stopped.
         """
-        connection = key[:2]
-        refilling_since = self._empty_at.get(connection, float("-inf"))
-        bucket = self._buckets.get(key) or TokenBucket(rate, tokens, refilling_since)
-        self._buckets[key] = bucket  # this also marks an existing bucket as recently used
-        return bucket
+        if key not in self._buckets:
+            connection = key[:2]
+            refilling_since = self._empty_at.get(connection, float("-inf"))
+            self._buckets[key] = TokenBucket(rate, tokens, refilling_since)
+        return self._buckets[key]
 
 
 def find_roster_rate(connection: Connection) -> Rate:

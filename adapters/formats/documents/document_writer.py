@@ -12,11 +12,12 @@ import os
 import pickle
 import subprocess
 import sys
-from collections import OrderedDict
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
+
+from cachetools import LRUCache
 
 from adapters.formats.documents import Document
 from adapters.formats.documents.pdf import write_typst_source
@@ -77,7 +78,8 @@ class DocumentWriter:
     """
 
     def __init__(self) -> None:
-        self._cache: OrderedDict[bytes, bytes] = OrderedDict()
+        # A file that is larger than the cache replaces all others, because its reader may come back for it.
+        self._cache = LRUCache[bytes, bytes](MAX_CACHE_BYTES, lambda file: min(len(file), MAX_CACHE_BYTES))
         self._pending_jobs: dict[bytes, asyncio.Task[bytes | None]] = {}
         self._lock = asyncio.Lock()
 
@@ -87,7 +89,6 @@ class DocumentWriter:
         The job goes on if the reader leaves.
         """
         if job.key in self._cache:
-            self._cache.move_to_end(job.key)
             return self._cache[job.key]
         if job.key not in self._pending_jobs:
             if len(self._pending_jobs) >= MAX_PENDING_JOBS:
@@ -111,13 +112,8 @@ class DocumentWriter:
             return None
         finally:
             del self._pending_jobs[job.key]
-        self._add_to_cache(job.key, file)
+        self._cache[job.key] = file
         return file
-
-    def _add_to_cache(self, key: bytes, file: bytes) -> None:
-        self._cache[key] = file
-        while len(self._cache) > 1 and sum(map(len, self._cache.values())) > MAX_CACHE_BYTES:
-            self._cache.popitem(last=False)
 
 
 async def write_file(job: DocumentJob) -> bytes:

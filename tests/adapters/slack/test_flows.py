@@ -1,5 +1,6 @@
 """Actions in Slack, through the real gate and Bolt, with a strict stand-in for Slack."""
 
+from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
@@ -9,6 +10,7 @@ from adapters.chat.rate_limits import RateLimits
 from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from bot.domain.people.people import IdentityKey, Platform
+from bot.phrases import Localizer
 from bot.ports import Overloaded
 from bot.requests import NO_PROFILE, ConversationKey, Hints, Reply
 from bot.views import Actions, Button, Card, Choice, Form, Line, Paragraph, Text
@@ -396,6 +398,25 @@ def test_the_user_is_told_that_nothing_was_saved_if_the_core_stays_busy(
     here.core.waits = False
     until(lambda: len(here.slack.ephemerals("T1", "UBOB")) == 2)
     assert "Your change could not be saved" in here.slack.text_of(here.slack.ephemerals("T1", "UBOB")[-1])
+
+
+def test_a_newcomer_is_asked_to_wait_in_the_language_of_the_last_reply(
+    here: Scene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    notice = _notice(here, view=replace(VOTE, language="fr"))
+    languages = []
+
+    def build_wait_reply(l10n: Localizer) -> Reply:
+        languages.append(l10n.language)
+        return Reply(card())
+
+    monkeypatch.setattr("adapters.slack.handlers.build_wait_reply", build_wait_reply)
+    _keep_busy(here, monkeypatch)
+    assert here.people.press("UBOB", notice, "Yes").ok
+    here.core.waits = False
+    until(lambda: len(here.slack.ephemerals("T1", "UBOB")) == 2)
+
+    assert languages == ["fr"]
 
 
 def test_a_command_and_a_form_that_take_long_are_answered_later(
