@@ -73,7 +73,7 @@ class Localizer:
     """The texts and formats of one language.
 
     `adapters.text.catalogues` creates one for each language. It passes in the functions that format dates and
-    read Markdown, because the core uses only the standard library.
+    read Markdown, because the core may not import their libraries.
     """
 
     language: views.Language

@@ -70,8 +70,7 @@ class Shell:
         self._progress = progress
         newcomer = stage.story.newcomer
         channel = stage.story.channels[0]
-        # `speeches` returns the localizer for a language.
-        l10n = dispatcher.speeches(newcomer.language)
+        l10n = dispatcher.localizers(newcomer.language)
         self._transcript = Transcript(screen, lambda: stage.now, newcomer, channel, l10n, newcomer.zone)
         self._pending_line = ""
         """The line with which the visitor has left a form. It is executed next."""
@@ -171,7 +170,7 @@ class Shell:
         """
         person = self._transcript.person
         member = await self._stage.store.read(lambda tx: find_member(tx, person))
-        self._transcript.l10n = self._dispatcher.speeches(member.language if member else person.language)
+        self._transcript.l10n = self._dispatcher.localizers(member.language if member else person.language)
         self._transcript.zone = member.zone if member else person.zone
         self._transcript.show_messages(self._list_unread(), show_arrival=show_arrival)
 

@@ -60,7 +60,7 @@ def load_localizers() -> Localizers:
             join_vocabularies(
                 vocabularies[language], *(vocabularies[other] for other in vocabularies if other != language)
             ),
-            # The core uses only the standard library, so it gets these functions from here.
+            # The core may not import Babel or markdown-it, so it gets these functions from here.
             day=partial(format_day, language=language),
             month=partial(times.format_month, language=language),
             zones_of=partial(times.list_zones, languages=tuple(files)),

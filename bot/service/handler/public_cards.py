@@ -18,7 +18,7 @@ def show_public_card(tx: Transaction, service: Service, request: Request) -> Rep
     key = tx.slots.find_key(request.conversation, request.pressed)
     if channel is None or not key:
         raise NotForUs
-    card = render_posted(tx, key, channel.languages, service.speeches, service.url)
+    card = render_posted(tx, key, channel.languages, service.localizers, service.url)
     if not service.has_pages(request):
-        card = remove_page_links_from_card(card, service.url, service.speeches(card.language))
+        card = remove_page_links_from_card(card, service.url, service.localizers(card.language))
     return Reply(card, public=True, replaces=True)

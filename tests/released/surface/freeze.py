@@ -103,7 +103,7 @@ async def examples(_: Any, dispatcher: Any, __: Any) -> list[str]:
 
     community = await dispatcher.store.read(lambda tx: tx.community)
     return [
-        format_example(dispatcher.speeches(language), command, community)
+        format_example(dispatcher.localizers(language), command, community)
         for command in dispatcher.registry.commands.values()
         for language in community.languages
     ]
