@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from bot.domain.policy import (
@@ -117,7 +117,7 @@ def applies(word: str, actor: Actor, target: Target) -> bool:
         "concerned": acts,
         "unit-delegate": acts,
         "objector": itself,
-        "author": itself and can_vote,
+        "author": itself and (can_vote or "secretary" in actor.community_roles),
         "owner": itself,
         "lead": target.group_id in actor.leads,
         "any-lead": len(actor.leads) > 0,
@@ -139,6 +139,7 @@ def test_the_allowed_roles_of_every_action_match_the_table_in_order() -> None:
 
 
 @given(ACTORS, TARGETS)
+@example(Actor(True, MEMBER, community_roles=frozenset({"secretary"})), Target(member_id=MEMBER))
 def test_the_policy_is_the_table(actor: Actor, target: Target) -> None:
     for action in Action:
         words = TABLE[action.value].split()
