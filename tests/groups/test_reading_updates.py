@@ -11,8 +11,7 @@ from adapters.teams.render import render_view, summarise_view
 from adapters.teams.spans import Audience
 from bot.domain.groups.groups import Role
 from bot.groups.cards.update_lists import UPDATES_PER_PAGE
-from bot.requests import IN_PLACE_FIELD, Args
-from bot.views import Button, Card
+from bot.views import Card
 from tests.rigs.office import WORDS
 from tests.rigs.room import DAY, Room, words
 
@@ -170,13 +169,3 @@ def test_cancelling_a_withdrawal_shows_the_update_again(room: Room) -> None:
 
     assert "Tested in Dakar." in words(kept.body)
     assert list_labels(kept) == ["Reply", "Edit", "Withdraw"]
-
-
-def test_keep_it_in_an_old_question_shows_only_its_update(room: Room) -> None:
-    room.says("ana", "update training: Earlier.")
-    room.says("ana", "update training: Tested in Dakar.")
-    args = Args.from_names({"group": "training", "before": "3", IN_PLACE_FIELD: "yes"})
-
-    kept = room.office.chats("ana", Button("Keep it", "updates", args.to_button()))
-
-    assert words(kept.body)[1:] == ["Tested in Dakar."]

@@ -212,16 +212,6 @@ def test_the_secretariat_accepts_several_items_at_once_and_gives_one_its_time(ro
     ]  # fmt: skip
 
 
-def test_a_form_changes_the_time_of_an_item_and_proposes_no_new_one(room: Room) -> None:
-    room.says("ana", "item Fleet")
-
-    answer = room.office.fills("clerk", "item", {"title": "1", "minutes": "20", "change": "yes"})
-
-    assert "Agenda updated" in answer
-    items = room.office.do(lambda tx: list_agenda_items(tx, room.first))
-    assert [(item.title, item.minutes) for item in items] == [("Fleet", 20)]
-
-
 def test_an_item_that_does_not_fit_begins_the_next_session_and_no_time_is_guessed() -> None:
     start = datetime(2026, 10, 20, 12, tzinfo=UTC)
     hour = timedelta(hours=1)

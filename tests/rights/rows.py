@@ -285,10 +285,12 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             "-": Row((), EVERYONE),
         },
         "join": {g: Row((g,), EVERYONE) for g in GROUPS},  # the wish of a newcomer is only kept
-        "edit links": {g: Row((g,), leads[g]) for g in GROUPS},
+        "edit links": {
+            **{g: Row((g,), leads[g]) for g in GROUPS},
+            "form": Row((), leads["training"], {"group": "training", "links": ""}),
+        },
         "links": {
             **{g: Row((g, "Folder https://example.org/f"), leads[g]) for g in GROUPS},
-            "form": Row((), leads["training"], {"group": "training", "edit": "all"}),
             "-": Row(("training",), SEEING),
         },
         "people": {"-": Row((), SEEING), "one": Row((other,), SEEING)},
