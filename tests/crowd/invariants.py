@@ -24,6 +24,8 @@ from bot.home.grammar import NOUNS, Verb
 from bot.notifications.options import Timing
 from bot.prompts.kinds import ASKING_REMINDERS, KINDS_BY_NAME, load_notification
 from bot.service.diagnosis.problems import find_problems
+from bot.service.handler.error_replies import build_refusal_reply
+from bot.service.handler.outdated import build_outdated_refusal
 from bot.views import Card, Style, Text
 from tests.crowd import auditor, publishing, refused_forms, witnesses
 from tests.crowd.crowd import Act, list_facts
@@ -31,6 +33,7 @@ from tests.crowd.dice import blur
 from tests.crowd.screens import read_view
 from tests.crowd.tap import Message
 from tests.crowd.writing import find_places
+from tests.rigs.office import WORDS
 
 if TYPE_CHECKING:
     from tests.crowd.judge import Judge
@@ -139,6 +142,14 @@ def what_is_offered_to_one_reader_works(judge: Judge, act: Act) -> Found:
     if witnesses.lacks_key(judge.world, act):
         source = "a vote that lacks its key"
     yield f"offered by {source}, then refused: {act.command}", act.screen.text[:300]
+
+
+@invariant(3, ON_ACT)
+def no_button_of_this_version_is_out_of_date(_: Judge, act: Act) -> Found:
+    """Also covers channels and emails, where a button may be refused for other reasons."""
+    for view in (one.reply.view for one in act.exchanges if one.reply.refused):
+        if view.title == build_refusal_reply(build_outdated_refusal(), WORDS(view.language)).view.title:
+            yield f"out of date: {act.command}", f"It sends {act.offer and act.offer.args}."
 
 
 @invariant(3, ON_ACT)

@@ -399,6 +399,23 @@ def test_invariant_9_misses_each_reminder_if_none_is_planned(plan: Plan) -> None
     }
 
 
+def offer_extra_argument(patch: pytest.MonkeyPatch) -> None:
+    def offer(reply: Reply, *_: object) -> Reply:
+        return (
+            reply
+            if reply.refused
+            else Reply(WORDS("en").card("Groups", Button("Poll", "answer", ("1",) * 9)))
+        )
+
+    patch.setattr(present, "place_reply", offer)
+
+
+def test_invariant_3_names_a_button_that_does_not_fit_its_command() -> None:
+    breaches = list_breaches(press_first_button, offer_extra_argument)
+
+    assert "invariant 3: out of date: answer" in map(str, breaches)
+
+
 def send_after_preview(lead: Sitting, line: str) -> None:
     """Woodwork has two members without a chat, whom no channel reaches."""
     for person in lead.crowd.people:
