@@ -54,7 +54,6 @@ def test_an_unknown_button_is_not_guessed(office: Office, button: tuple[str, ...
     assert list_quotes(sends(office, command, Args.from_button(*args))) == []
 
 
-@pytest.mark.parametrize("in_chat", [True, False])
 @pytest.mark.parametrize(
     ("command", "fields"),
     [
@@ -64,12 +63,10 @@ def test_an_unknown_button_is_not_guessed(office: Office, button: tuple[str, ...
         ("item", {"title": TEXT, "change": "yes", "minutes": "20"}),
     ],
 )
-def test_an_outdated_form_gives_its_text_back(
-    office: Office, command: str, fields: dict[str, str], in_chat: bool
-) -> None:
+def test_an_outdated_form_gives_its_text_back(office: Office, command: str, fields: dict[str, str]) -> None:
     office.joins("Ana", Role.REPRESENTATIVE, Role.LEAD, founder=True)
 
-    reply = sends(office, command, Args.from_form(fields), form="1" if in_chat else "", in_chat=in_chat)
+    reply = sends(office, command, Args.from_form(fields), form="1", in_chat=True)
 
     assert list_quotes(reply) == [TEXT]
 
@@ -83,11 +80,11 @@ def test_the_button_of_an_outdated_question_gives_its_text_back(office: Office) 
 def test_neither_a_choice_nor_a_code_is_given_back(office: Office) -> None:
     fields = {"choice": "Ana first, then Ben", "code": "abcde fghjk"}
 
-    assert list_quotes(sends(office, "gone", Args.from_form(fields), form="1")) == []
+    assert list_quotes(sends(office, "gone", Args.from_form(fields), form="1", in_chat=True)) == []
 
 
 def test_the_text_in_an_outdated_link_is_not_shown_as_the_readers(office: Office) -> None:
-    assert list_quotes(sends(office, "gone", Args.from_form({"text": TEXT}), is_link=True)) == []
+    assert list_quotes(sends(office, "gone", Args.from_names({"text": TEXT}), is_link=True)) == []
 
 
 @pytest.mark.parametrize("typed", ["Save it", "yes", "no", TEXT])

@@ -170,5 +170,6 @@ def test_a_form_whose_command_is_gone_gives_its_text_back_on_every_platform(
         answer = again(person, json.loads(_UPDATE_FORM.sub(r"\1gone", json.dumps(row["act"]))))
 
         assert f"This button is out of date Nothing was changed. You wrote: {text}" in answer
+        assert answer.count(text) == 1
         assert isinstance(person, Mailed) or "Home" in person.offered()  # a page has it in its header
         assert text not in person.says("updates")

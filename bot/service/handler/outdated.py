@@ -6,9 +6,9 @@ exist. Plenary does not guess what such a button meant. It changes nothing, and 
 
 import re
 
+from bot.commands.context import Context
 from bot.domain.refusal import Refusal
-from bot.phrases import Localizer
-from bot.requests import Reply, Request
+from bot.requests import Reply
 from bot.service.handler.error_replies import build_refusal_reply
 from bot.service.handler.results import Invocation
 from bot.service.handler.special_cases import HOME_COMMAND, OUTDATED_FORM_FIELDS
@@ -25,9 +25,11 @@ def build_outdated_refusal() -> Refusal:
     return Refusal("This button is out of date. Nothing was changed.").offer("Home", HOME_COMMAND)
 
 
-def build_outdated_reply(request: Request, l10n: Localizer) -> Reply:
+def build_outdated_reply(ctx: Context) -> Reply:
     """Returns the refusal, with the texts that the form or the button has sent."""
-    reply = build_refusal_reply(build_outdated_refusal(), l10n)
-    if request.is_link:  # anybody can write a link, so its texts are not the reader's
+    reply = build_refusal_reply(build_outdated_refusal(), ctx.l10n)
+    if ctx.request.is_link:  # anybody can write a link, so its texts are not the reader's
         return reply
-    return quote_texts(reply, list_quotable_texts(None, request.args.by_name), l10n)
+    args = ctx.request.args
+    values = args.by_name if ctx.in_chat else args.named  # a page shows a refused form's fields itself
+    return quote_texts(reply, list_quotable_texts(None, values), ctx.l10n)
