@@ -8,12 +8,13 @@ error names that format and says how to save the table instead.
 """
 
 import codecs
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from charset_normalizer import from_bytes
 
 from adapters.formats import spreadsheets
 from bot.domain import tables
+from bot.domain.garbled_text import list_accented_cells, list_cells_with_lost_letters
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import quote_text
 from bot.domain.tables import ListRefused
@@ -66,7 +67,9 @@ def read_all_sheets(source: bytes) -> DecodedFile:
         return decoded
     names = ", ".join(name for name, _ in sheets)
     text = "\n".join(text for _, text in sheets)
-    return DecodedFile(text, f"these sheets are read, with any hidden rows: {names}", names)
+    return _note_lost_letters(
+        DecodedFile(text, f"these sheets are read, with any hidden rows: {names}", names)
+    )
 
 
 def read_table_text(source: bytes) -> DecodedFile:
@@ -76,7 +79,7 @@ def read_table_text(source: bytes) -> DecodedFile:
     file, or if its encoding is unclear.
     """
     if source.startswith(spreadsheets.ZIP_SIGNATURE):
-        return DecodedFile(*spreadsheets.read_spreadsheet(source))
+        return _note_lost_letters(DecodedFile(*spreadsheets.read_spreadsheet(source)))
     if source.startswith(b"{") and b'"doc_id"' in source:
         remedy = phrase("in Google Sheets, choose File > Download > {kind}", kind="`CSV`")
         raise _refuse_file(0, phrase("this is only a link to a Google spreadsheet"), remedy)
@@ -86,7 +89,18 @@ def read_table_text(source: bytes) -> DecodedFile:
     before, nul, _ = decoded.text.partition("\0")
     if nul:
         raise _refuse_file(before.count("\n") + 1, phrase("this is not a text file"), _SAVE_AS_UTF_8)
-    return decoded
+    return _note_lost_letters(decoded)
+
+
+def _note_lost_letters(decoded: DecodedFile) -> DecodedFile:
+    cells = list_cells_with_lost_letters(decoded.text)
+    if not cells:
+        return decoded
+    note = (
+        f"letters seem to have been lost when the file was saved: {', '.join(map(quote_text, cells))}; "
+        "use the original spreadsheet, or save that as `CSV UTF-8`"
+    )
+    return replace(decoded, note="; ".join(filter(None, (decoded.note, note))))
 
 
 def _describe_wrong_format(source: bytes) -> Phrase | None:
@@ -117,7 +131,7 @@ def _decode_table(source: bytes) -> DecodedFile:
         raise _refuse_file(first_wrong_line, phrase("the encoding is not UTF-8"), _SAVE_AS_UTF_8)
     text = source.decode(encoding)
     code_page = _CODE_PAGES[encoding]
-    examples = ", ".join(map(quote_text, tables.list_accented_cells(text)))
+    examples = ", ".join(map(quote_text, list_accented_cells(text)))
     note = (
         f"not UTF-8: read as {code_page}, which gives {examples}; if that is wrong, save the file as UTF-8, "
         "in a spreadsheet app with File > Save As > `CSV UTF-8`"
@@ -128,9 +142,11 @@ def _decode_table(source: bytes) -> DecodedFile:
 def _guess_code_page(source: bytes) -> str | None:
     """Returns the key of the code page that fits best, or None if none fits."""
     # The library reads only a few samples, which would miss the accents of a long list that has few.
-    accented_lines = b"\n".join(line for line in source.splitlines() if not line.isascii())
+    accented_lines = [line for line in source.splitlines() if not line.isascii()]
+    if any(line.decode(errors="ignore").encode() == line for line in accented_lines):
+        return None  # some lines are UTF-8, and any code page would garble them
     encodings = [*_CODE_PAGES]
-    matches = from_bytes(accented_lines, cp_isolation=encodings)
+    matches = from_bytes(b"\n".join(accented_lines), cp_isolation=encodings)
     # Several code pages fit a short list equally well. The library would then choose by the alphabet.
     best = min(sorted(matches, key=lambda match: encodings.index(match.encoding)), default=None)
     return best.encoding if best else None

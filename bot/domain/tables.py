@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from itertools import chain, islice
+from itertools import islice
 
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import clean_text
@@ -28,8 +28,6 @@ _SAMPLE_LINES = 20
 _SEPARATOR_LINE = re.compile(r'\s*"?sep=([^"\r\n])"?[,;\t]*(?:\r\n|\r|\n|$)', re.IGNORECASE)
 """A first line such as “sep=;”, which tells Excel the delimiter."""
 _QUOTED = re.compile(r'"[^"]*"')
-_CELL_BOUNDARY = re.compile(rf'[{_DELIMITERS}"]')
-_MAX_ACCENTED_CELLS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,25 +85,6 @@ def read_rows(text: str) -> list[Row]:
 def clean_cell(cell: str) -> str:
     """Returns the text of a cell on one line. Line breaks and no-break spaces become ordinary spaces."""
     return clean_text(" ".join(cell.replace("\u00a0", " ").splitlines()))
-
-
-def list_accented_cells(text: str) -> list[str]:
-    """Returns a few cells that show whether the text's accents were decoded correctly.
-
-    Each has a character outside ASCII that the ones before it lack. The first line comes last, because it
-    usually has headings and no names.
-    """
-    lines = text.splitlines()
-    accented_lines = (line for line in (*lines[1:], *lines[:1]) if not line.isascii())
-    cells: list[str] = []
-    shown_characters: set[str] = set()
-    for cell in chain.from_iterable(map(_CELL_BOUNDARY.split, accented_lines)):
-        if any(not character.isascii() for character in set(cell) - shown_characters):
-            cells.append(cell.strip())
-            shown_characters.update(cell)
-        if len(cells) == _MAX_ACCENTED_CELLS:
-            break
-    return cells
 
 
 def write_csv(rows: Iterable[Sequence[str]]) -> str:

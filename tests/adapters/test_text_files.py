@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters.text_files import DecodedFile, decode_text, read_table_text
-from bot.domain.tables import ListRefused, list_accented_cells
+from bot.domain.tables import ListRefused
 
 NAMES = {
     "cp1252": ("Zoë Müller", "François Lefèvre", "João Conceição"),
@@ -43,7 +43,8 @@ def test_a_code_page_is_found_even_if_few_names_have_accents(
     found = read_table_text(text.encode(encoding))
 
     assert (found.text, found.code_page) == (text, code_page)
-    assert f"read as {code_page}, which gives `{names[0]}`" in found.note
+    assert f"read as {code_page}, which gives " in found.note
+    assert any(f"`{name}`" in found.note for name in names)
 
 
 @pytest.mark.parametrize("name", ["Étoile", "Zoë", "Señor García"])
@@ -64,15 +65,6 @@ def test_no_code_page_is_read_in_silence(encoding: str, data: st.DataObject) -> 
     assert "save the file as UTF-8" in said
 
 
-def test_a_file_with_two_encodings_shows_its_garbled_name() -> None:
-    source = "name\nÉtoile Relief\n".encode() + "Zoë Müller\n".encode("cp1252")
-
-    found = read_table_text(source)
-
-    assert "Étoile" not in found.text
-    assert f"which gives `{found.text.splitlines()[1]}`" in found.note
-
-
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"])
 @pytest.mark.parametrize("name", ["Ann Lee", "Relief™ ©", *(names[0] for names in NAMES.values())])
 def test_unicode_is_read_without_a_note(encoding: str, name: str) -> None:
@@ -86,8 +78,11 @@ def test_utf_8_is_never_taken_for_another_encoding(text: str) -> None:
     assert decode_text(text.encode()) == text
 
 
-def test_each_example_has_another_accent_and_names_come_before_headings() -> None:
-    text = 'Prénom;Città\nAnn;Rome\nJosé;Paris\nRené;"£ódŸ"\nZoë;Köln\n'
+@pytest.mark.parametrize("encoding", ["utf-8", "cp1252"])
+def test_letters_that_a_spreadsheet_has_replaced_are_named(encoding: str) -> None:
+    saved = write_list("Ayşe Yılmaz", "Zoë Müller", "Иван Орлов").encode("cp1252", "replace").decode("cp1252")
 
-    assert list_accented_cells(text) == ["José", "£ódŸ", "Zoë"]
-    assert list_accented_cells("Prénom\nAnn\n") == ["Prénom"]
+    note = read_table_text(saved.encode(encoding)).note
+
+    assert "lost when the file was saved: `Ay?e Y?lmaz`, `???? ?????`; use the original" in note
+    assert ("read as Windows-1252" in note) is (encoding == "cp1252")

@@ -78,8 +78,15 @@ def test_every_preview_says_that_the_encoding_was_guessed(
     second = secretary.post(form.action, {**form.fields, "field-list": longer_list})
 
     for page in (first, second):
-        assert f"it was read as Windows-1252. Check these letters: {shown}" in page.text
-        assert "If they are wrong, save the file as UTF-8" in page.text
+        assert f"it was read as Windows-1252. Check the spelling: {shown}" in page.text
+        assert "If it is wrong, do not import this list. Save the file as UTF-8" in page.text
+
+
+@pytest.mark.parametrize("name", ["Do?an Yard?m", "???? ??????"])
+def test_the_preview_names_letters_that_were_lost_in_saving(secretary: Browser, name: str) -> None:
+    page = uploads(secretary, f"name;class\r\n{name};ngo\r\n".encode())
+
+    assert f"lost when the list was saved: {name}" in page.text
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])

@@ -409,6 +409,7 @@ def test_a_wrong_header_is_said_with_its_remedy(header: str, what: str, remedy: 
         (b"", 1, "the list is empty"),
         (b"\n , \n", 1, "the list is empty"),
         (b"name,class\nOtter,ngo\n" + bytes(range(0x80, 0xC0)), 3, "the encoding is not UTF-8"),
+        ("name,class\nÉtoile,ngo\n".encode() + b"Zo\xeb,ngo\n", 3, "the encoding is not UTF-8"),
         (b"name,class\nOtter\0,ngo", 2, "this is not a text file"),
         (b"\xd0\xcf\x11\xe0\xa1\xb1", 0, "this is an old Excel file (.xls)"),
         (b"PK\x03\x04 and no more", 0, "the spreadsheet could not be read"),
