@@ -119,6 +119,8 @@ def _list_named_buttons(line: Line, question: Question) -> list[Button]:
     # The label may be typed with or without polite words and emoji, which `content_words` leaves out.
     words = tuple(line.content_words)
     spellings = {words, split_normalised(line.text)}
+    if question.awaits_confirmation and len(words) > 1 and words[-1] in line.vocabulary.words("it"):
+        spellings.add(words[:-1])  # “post it” after “Post this?”
     buttons = [
         button
         for button in question.buttons
