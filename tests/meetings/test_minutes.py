@@ -188,7 +188,7 @@ def test_an_old_form_does_not_overwrite_a_newer_correction(minuted: HeldMeeting)
 
     answer = minuted.office.fills("clerk", "correct-parts", form | {"text-agenda": "Prices were discussed."})
 
-    assert "after you opened this form" in answer
+    assert "made changes since you opened this form" in answer
     assert "Fuel was discussed." in read(minuted.edition())
 
 
