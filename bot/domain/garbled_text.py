@@ -36,6 +36,8 @@ def list_cells_with_lost_letters(text: str) -> list[str]:
 
 def _list_cells(text: str, is_wanted: Callable[[str], bool]) -> list[str]:
     """Returns each wanted cell once. The first line comes last, because it usually has no names."""
+    if not is_wanted(text):
+        return []
     lines = text.splitlines()
     wanted_lines = filter(is_wanted, dict.fromkeys((*lines[1:], *lines[:1])))
     cells = (cell.strip() for line in wanted_lines for cell in _CELL_BOUNDARY.split(line))
