@@ -13,6 +13,7 @@ To certify a result means to make it final.
 from dataclasses import dataclass
 from enum import Enum, auto
 
+from bot.domain.elections.candidates import list_seat_winners
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.expecting import expect
 from bot.domain.keys import join_key
@@ -178,12 +179,12 @@ def list_results(tx: Transaction, meeting: Meeting) -> list[str]:
     A version of the minutes stores these lines for comparison.
     """
     vote_lines = [f"vote {vote.id}: {vote.result or ''}" for vote in list_minuted_votes(tx, meeting)]
-    candidates = (
-        c
+    seat_lines = [
+        f"{_SEAT_PREFIX}{winner.seat}: {winner.key}"
         for election in list_minuted_elections(tx, meeting)
-        for c in tx.elections.list_candidates(election.id)
-    )
-    return sorted(vote_lines + [f"{_SEAT_PREFIX}{c.seat}: {c.key}" for c in candidates if c.seat])
+        for winner in list_seat_winners(tx.elections.list_candidates(election.id))
+    ]
+    return sorted(vote_lines + seat_lines)
 
 
 def list_entry_versions(tx: Transaction, meeting: Meeting) -> list[str]:

@@ -113,3 +113,21 @@ def test_nominate_defaults_to_the_only_election_and_a_tied_first_rank_is_refused
     assert "has been nominated" in harbour.says("a", "nominate Clara")
     vote = harbour.opens(election)
     assert "cannot be counted" in harbour.says("a", f"vote {vote.id} A = B")
+
+
+@pytest.mark.parametrize("has_accepted", [False, True])
+def test_a_runner_up_who_fills_a_later_vacancy_was_not_elected_at_the_meeting(
+    founded: Founded, has_accepted: bool
+) -> None:
+    harbour = founded("abcde")
+    election = harbour.call("pilot until “in 2d” as plain", "a", "b")
+    harbour.rank(harbour.opens(election), a="a", b="a", c="a", d="b", e="b")
+    harbour.later(days=35)
+    before = harbour.do(draft)
+
+    harbour.confirms("clerk", "seat pilot vacant gave up")
+    assert "Offer sent" in harbour.says("clerk", "offer pilot")
+    if has_accepted:
+        assert "You now hold" in harbour.says("b", f"accept {election}")
+
+    assert harbour.do(draft) == before

@@ -231,3 +231,15 @@ def find_obstacle(
 def list_unfilled_seats(election: Election, candidates: Iterable[Candidate]) -> list[str]:
     won = {candidate.seat for candidate in candidates}
     return [slug for slug in election.seats if slug not in won]
+
+
+def list_seat_winners(candidates: Sequence[Candidate]) -> list[Candidate]:
+    """Returns those of an election's candidates who have won a seat, in the same order.
+
+    A runner-up who is offered a vacant seat later has the same `seat` as its winner, and is left out.
+    """
+    winners: dict[str, Candidate] = {}
+    for candidate in sorted(candidates, key=lambda candidate: candidate.place or 0):
+        if candidate.seat and candidate.consent is not Consent.ASKED:
+            winners.setdefault(candidate.seat, candidate)
+    return [candidate for candidate in candidates if candidate in winners.values()]

@@ -6,7 +6,7 @@ are provisional, and get their seats only when the whole election is final (`SET
 their names.
 """
 
-from bot.domain.elections.candidates import Candidate
+from bot.domain.elections.candidates import Candidate, list_seat_winners
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.history import is_final
@@ -132,8 +132,7 @@ def _list_valid_votes(tx: Transaction, election: Election) -> list[Vote]:
 
 
 def _list_seated(tx: Transaction, election: Election) -> list[Candidate]:
-    """Returns the candidates who have been given a seat."""
-    return [candidate for candidate in tx.elections.list_candidates(election.id) if candidate.seat]
+    return list_seat_winners(tx.elections.list_candidates(election.id))
 
 
 def _list_provisional_winners(tx: Transaction, election: Election) -> list[Candidate]:
