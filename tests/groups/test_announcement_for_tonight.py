@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from bot.commands.proposals import VARIANT_FIELD
+from bot.people.enrolment import enrol
 from bot.people.stopped_mail import set_mail_stopped
 from bot.requests import Args, split_command
 from bot.views import Several
@@ -97,3 +98,17 @@ def test_it_overrides_neither_stopped_mail_nor_rights(tmp_path: Path) -> None:
         office.waits("ana")
 
         assert [one.mail["To"] for one in office.letters if "flooded" in one.text] == ["ana@example.org"]
+
+
+def test_somebody_who_leaves_and_returns_can_read_an_old_announcement_again(club: ChatClub) -> None:
+    club.presses("Sam", club.chats("Sam", f"announce {NEWS}"), NOW_TO_ALL)
+    club.settle()
+    (sent,) = (one for one in club.find_sent("flooded") if one.user == "Kim")
+    club.does("Kim", "left me")
+    club.settle()
+    assert "You are no longer a member" in club.platform.edited[sent.mark].text
+
+    club.do(lambda tx: enrol(tx, tx.people.find_by_name("Kim")[0]))
+    club.settle()
+
+    assert NEWS in club.platform.edited[sent.mark].text
