@@ -13,7 +13,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.domain.community import Charter, Deliverable, MandateSource, Names, Objective
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import read_number
 
 MAX_MANDATE_TEXT_LENGTH = 500
@@ -264,8 +264,10 @@ def _split_title_and_url(line: str) -> tuple[str, str]:
 
 def translate_charter(base: Charter, fields: Fields, language: str) -> Charter:
     """Returns `base` with its translation into `language` replaced. An empty text deletes a translation."""
-    objectives = _read_translations(fields, "objectives", [o.number for o in base.objectives])
-    deliverables = _read_translations(fields, "deliverables", [d.number for d in base.deliverables])
+    with blame_parameter("objectives"):
+        objectives = _read_translations(fields, "objectives", [o.number for o in base.objectives])
+    with blame_parameter("deliverables"):
+        deliverables = _read_translations(fields, "deliverables", [d.number for d in base.deliverables])
     return replace(
         base,
         purpose=_set_translation(base.purpose, language, " ".join(fields.get("purpose", "").split())),

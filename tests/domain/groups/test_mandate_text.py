@@ -155,6 +155,7 @@ def test_a_translation_is_set_line_by_line_and_an_empty_one_taken_out() -> None:
     for lines in ("2. Rien", "Un\nDeux\nTrois", "1. Un\n1. Encore"):
         refusal = refusal_of(translate_charter, BASE, {"objectives": lines}, "fr")
         assert "does not match any line in the original" in refusal.phrase.message
+        assert refusal.about == "objectives"
         assert refusal.remedy is not None
 
 
