@@ -7,6 +7,7 @@ used for comparing.
 
 from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, text
 
+from bot.domain.people.account_changes import ChangeKind, ChangeState
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import UnlistedReason
 from bot.domain.people.people import Platform
@@ -222,6 +223,30 @@ identities = table(
   whether its owner has left, and "given-up" if the owner stays without it.
 - `check_at` says when to ask the platform again whether the account is closed.
 """
+
+account_changes = table(
+    "account_changes",
+    id_column(),
+    text_column("kind", ChangeKind),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
+    Column("other_id", Id, ForeignKey("members.id")),
+    text_column("address"),
+    Column("proposer_id", Id, ForeignKey("members.id")),
+    instant_column("made_at"),
+    optional_instant_column("due_at"),
+    text_column("state", ChangeState),
+    optional_instant_column("applied_at"),
+    never_reuse_ids=True,
+)
+"""Requests to link an account, and secretaries' proposals. `AccountChange` explains the columns."""
+
+different_people = table(
+    "different_people",
+    id_column(),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    Column("other_id", Id, ForeignKey("members.id"), nullable=False),
+)
+"""Profiles with the same name or address of which a secretary has said that they are two people."""
 
 claims = table(
     "claims",

@@ -116,6 +116,18 @@ superseded = table(
 )
 """The ballots that a later ballot has replaced."""
 
+account_limits = table(
+    "account_limits",
+    id_column(),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
+    Column("vote_id", Id, ForeignKey("votes.id"), nullable=False),
+    Column("account_ids", Json, nullable=False),
+)
+"""The only accounts from which a member can take part in a vote.
+
+A row is added if the member gets an account or address during the vote that somebody else may control.
+"""
+
 clicks = table(
     "clicks",
     Column("vote_id", Id, primary_key=True),

@@ -27,6 +27,11 @@ _ADDRESS = re.compile(r"\S@[^\s@]+\.\w")
 """Finds an email address in a text, by the part around its @: “a@example.o” in “ana@example.org”."""
 
 
+def is_real_name(name: str) -> bool:
+    """Whether this is a name, and not an email address that stands in for one."""
+    return _ADDRESS.search(name) is None
+
+
 @dataclass(frozen=True, slots=True)
 class IdentityKey:
     """Identifies an account. `tenant` is the account's home, which may differ from that of a channel."""
@@ -73,7 +78,7 @@ class Member:
 
         People without a chat have their email address there until they give one.
         """
-        return _ADDRESS.search(self.name) is None
+        return is_real_name(self.name)
 
     @property
     def is_in_community(self) -> bool:

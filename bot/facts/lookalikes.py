@@ -1,0 +1,100 @@
+"""Finds the profiles that may belong to one person (RULES §2).
+
+Two profiles are *lookalikes* if they have the same email address or the same full name. Neither proves that
+they are one person: couples share addresses, and the administrator of a workspace can set any. They form a
+`Pair` until they are merged, or a secretary says that they differ.
+"""
+
+from collections import defaultdict
+from dataclasses import dataclass
+from itertools import combinations
+
+from bot.domain.people.names import is_same_name, split_full_name
+from bot.domain.people.people import Identity, Member, have_two_organisations
+from bot.domain.spelling import fold_text
+from bot.facts.people import find_claim, find_tenant
+from bot.ports import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class Pair:
+    """Two lookalikes. `known` is in the community. If both are, `newcomer` is the later profile."""
+
+    newcomer: Member
+    known: Member
+
+    @property
+    def shares_name(self) -> bool:
+        return is_same_name(self.newcomer.name, self.known.name)
+
+    @property
+    def shares_address(self) -> bool:
+        return bool(self.known.mail) and fold_text(self.newcomer.mail) == fold_text(self.known.mail)
+
+
+def has_account(tx: Transaction, member: Member) -> bool:
+    """Whether somebody has ever signed in as this member. A closed account counts too."""
+    return bool(tx.accounts.of_member(member.id) or tx.mailboxes.get(member.id).address)
+
+
+def list_pairs(tx: Transaction) -> list[Pair]:
+    """Returns all pairs that are not settled, sorted by their newcomer."""
+    ids_by_likeness: defaultdict[object, list[int]] = defaultdict(list)
+    for member_id, name, address in tx.people.list_names_and_addresses():
+        for likeness in filter(None, (split_full_name(name), address)):
+            ids_by_likeness[likeness].append(member_id)
+    id_pairs = {pair for ids in ids_by_likeness.values() for pair in combinations(ids, 2)}
+    member_ids = {member_id for pair in id_pairs for member_id in pair}
+    members = {member.id: member for member in tx.people.list_by_ids(member_ids)}
+    pairs = (find_pair(tx, members[one], members[other]) for one, other in id_pairs)
+    return sorted(filter(None, pairs), key=lambda pair: (pair.newcomer.id, pair.known.id))
+
+
+def list_pairs_of(tx: Transaction, member: Member) -> list[Pair]:
+    """Returns the unsettled pairs to which a member belongs, on either side."""
+    address_holders = tx.people.find_by_email(member.mail) if member.mail else ()
+    others = {other.id: other for other in (*address_holders, *list_namesakes(tx, member.name))}
+    return [pair for other in others.values() if (pair := find_pair(tx, member, other))]
+
+
+def is_waiting(tx: Transaction, member: Member) -> bool:
+    """Whether somebody cannot become a member yet, because they look like one."""
+    return not member.is_in_community and bool(list_pairs_of(tx, member))
+
+
+def list_namesakes(tx: Transaction, name: str) -> list[Member]:
+    """Returns all profiles with this full name, sorted by id."""
+    words = split_full_name(name)
+    candidates = tx.people.list_with_words(words) if words else ()
+    return [member for member in candidates if split_full_name(member.name) == words]
+
+
+def find_pair(tx: Transaction, one: Member, other: Member) -> Pair | None:
+    """Returns two profiles as a pair, or None if Plenary does not suspect them to be one person."""
+    known, newcomer = sorted((one, other), key=lambda member: (not member.is_in_community, member.id))
+    pair = Pair(newcomer, known)
+    if one.id == other.id or not known.is_in_community or tx.people.are_different(one.id, other.id):
+        return None
+    if newcomer.is_in_community:
+        # Each organisation vouches for its own people, and a list may give a family one address.
+        are_vouched_for = have_two_organisations(one, other) and not tx.community.is_club
+        is_in_use = has_account(tx, one) or has_account(tx, other)
+        is_suspected = not are_vouched_for and (pair.shares_name or (pair.shares_address and is_in_use))
+    else:
+        is_suspected = pair.shares_address or (pair.shares_name and _can_come_in(tx, newcomer))
+    return pair if is_suspected else None
+
+
+def _can_come_in(tx: Transaction, member: Member) -> bool:
+    """Whether somebody outside the community has an open account in an admitted place, or has asked to join.
+
+    Anybody can give themselves a member's name in a workspace of their own, which concerns nobody.
+    """
+    accounts = [account for account in tx.accounts.of_member(member.id) if not account.is_closed]
+    is_admitted = any(_is_admitted(tx, account) for account in accounts)
+    return is_admitted or (bool(accounts) and find_claim(tx, member) is not None)
+
+
+def _is_admitted(tx: Transaction, account: Identity) -> bool:
+    tenant = find_tenant(tx, account.key)
+    return tenant is None or tenant.admitted_at is not None  # a browser has no tenant
