@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.domain.people.people import IdentityKey, Platform
-from bot.people import closed_accounts, merging, workspaces
+from bot.people import closed_accounts, home_workspaces, workspaces
 from bot.ports import Store, Transaction
 from bot.requests import ConversationKey, Reply
 from bot.sending import log_failure
@@ -70,7 +70,7 @@ class PlatformChanges:
         `ids` maps each known id to the new one. If the new id already belongs to another member, the two
         members are merged.
         """
-        await self.store.run(lambda tx: merging.add_account_ids(tx, self.platform, tenant, ids))
+        await self.store.run(lambda tx: home_workspaces.add_account_ids(tx, self.platform, tenant, ids))
 
     async def record_reply(self, reader: IdentityKey, reference: str, reply: Reply, *, is_new: bool) -> None:
         """Records that the private message `reference` now shows `reply`. It never raises.

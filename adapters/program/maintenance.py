@@ -29,7 +29,7 @@ from bot.domain.tables import ListRefused
 from bot.meetings.calendar import plan_calendar
 from bot.people import founding, organisation_import
 from bot.people.erasure import ErasureForecast, forecast_erasures
-from bot.people.signing_in import make_code
+from bot.people.identity_rules import issue_operator_code
 from bot.ports import Transaction
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis.findings import Diagnosis
@@ -102,17 +102,13 @@ class Maintenance:
     def invite_secretary(self, name: str) -> str:
         """Issues a code that makes the person who enters it a secretary, and returns it with instructions."""
         settings = read_settings()
-        code = make_code()
-
-        def issue(tx: Transaction) -> None:
-            payload = {"organisation": None, "name": name, "mail": "", "role": "secretary"}
-            tx.codes.issue(code, "invitation", payload, tx.now + SECRETARY_CODE_LIFETIME)
-
-        run_async(run_in_store(settings, issue))
-        sign_in_url = f"{settings.url}/sign-in"
+        code, member = run_async(
+            run_in_store(settings, lambda tx: issue_operator_code(tx, name, SECRETARY_CODE_LIFETIME))
+        )
+        profile_note = f" It opens the existing profile of {member.name}." if member else ""
         return (
-            f"{code}\nThis code works once and expires in 24 hours. "
-            f"Send “link {code}” to Plenary, or enter the code at {sign_in_url}."
+            f"{code}\nThis code works once and expires in 24 hours.{profile_note} "
+            f"Send “link {code}” to Plenary, or enter the code at {settings.url}/sign-in."
         )
 
     def migrate(self) -> str:

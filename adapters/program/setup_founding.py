@@ -17,9 +17,9 @@ from adapters.slack.platform import SLACK
 from adapters.slack.tokens import inspect_token
 from adapters.teams.platform import TEAMS
 from adapters.text.catalogues import load_localizers
+from bot.domain.people.codes import make_code
 from bot.domain.people.people import Platform
 from bot.people import founding, start_codes
-from bot.people.signing_in import make_code
 from bot.ports import Transaction, Undelivered
 from bot.ports.messenger import Connection
 

@@ -56,3 +56,12 @@ def list_locked_out_units(tx: Transaction) -> set[str]:
             # A club's member votes as an organisation of their own or as a person, depending on the vote.
             units |= {organisation_unit(member.organisation_id), build_personal_voter(member.id).unit}
     return units
+
+
+def is_only_listed(tx: Transaction, member: Member) -> bool:
+    """Whether a member is known only from an imported list, or from the operator's settings.
+
+    Somebody from a list has no account. A secretary from the settings has only one whose user id is their
+    email address. A closed account does not count if the member has stayed in the community without it.
+    """
+    return all(identity.key.user == member.mail for identity in list_retained_accounts(tx, member.id))

@@ -9,11 +9,15 @@ from collections import defaultdict
 from dataclasses import dataclass
 from itertools import combinations
 
+from bot.domain.keys import Key
 from bot.domain.people.names import is_same_name, split_full_name
 from bot.domain.people.people import Identity, Member, have_two_organisations
 from bot.domain.spelling import fold_text
 from bot.facts.people import find_claim, find_tenant
 from bot.ports import Transaction
+
+DIFFERS_EVENT = "lookalike-denied"
+"""The log event with which a lookalike says that they are somebody else."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +59,17 @@ def list_pairs_of(tx: Transaction, member: Member) -> list[Pair]:
     address_holders = tx.people.find_by_email(member.mail) if member.mail else ()
     others = {other.id: other for other in (*address_holders, *list_namesakes(tx, member.name))}
     return [pair for other in others.values() if (pair := find_pair(tx, member, other))]
+
+
+def list_closest_pairs(tx: Transaction, newcomer: Member) -> list[Pair]:
+    """Returns the pairs with the members whom a newcomer resembles most, by name before address."""
+    pairs = [pair for pair in list_pairs_of(tx, newcomer) if pair.newcomer.id == newcomer.id]
+    closest = max(((pair.shares_name, pair.shares_address) for pair in pairs), default=None)
+    return [pair for pair in pairs if (pair.shares_name, pair.shares_address) == closest]
+
+
+def says_they_differ(tx: Transaction, newcomer: Member) -> bool:
+    return tx.log.has_event(DIFFERS_EVENT, Key.MEMBER.of(newcomer.id))
 
 
 def is_waiting(tx: Transaction, member: Member) -> bool:

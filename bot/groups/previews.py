@@ -17,7 +17,7 @@ from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH, check_text
 from bot.facts.groups import find_objectives
 from bot.files.attaching import build_file_id_args, list_offered_ids
 from bot.groups.cards import update_previews
-from bot.groups.cards.second_accounts import explain_second_account
+from bot.groups.cards.lookalikes import ask_lookalike
 from bot.groups.destinations import (
     find_usual_group,
     list_addressed_groups,
@@ -107,16 +107,10 @@ def _render_awaiting_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
     """
     l10n = ctx.l10n
     reason = build_unconfirmed_refusal(ctx.tx, ctx.member.id).phrase
-    # If a Teams user seems to have another account, explain how to link the two.
-    linking_advice = explain_second_account(
-        ctx.tx, ctx.identity.key, ctx.member, l10n, mails=ctx.can_send_email
+    explanation, *buttons = ask_lookalike(ctx.tx, ctx.member, l10n) or (
+        l10n.paragraph(*l10n.phrase(reason)),
+        choose_organisation_button(ctx.tx, ctx.member, l10n),
     )
-    button: Button | None
-    if linking_advice:
-        explanation, button = linking_advice
-    else:
-        explanation = l10n.paragraph(*l10n.phrase(reason))
-        button = choose_organisation_button(ctx.tx, ctx.member, l10n)
     card = l10n.card(
         l10n.words("You can post this update once your membership has been confirmed"),
         l10n.prose(draft.text),
@@ -125,7 +119,7 @@ def _render_awaiting_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
             "Your latest text has been saved. "
             "Once your membership is confirmed, you will be asked whether you want to post it."
         ),
-        button,
+        *buttons,
     )
     return Reply(card, is_question=True)
 

@@ -204,6 +204,11 @@ class Notification:
         """Returns the ids of the members whose working hours do not apply now, such as those in a meeting."""
         return ()
 
+    @property
+    def only_account_id(self) -> int | None:
+        """The one account of the reader that gets the message, or None for the one that they used last."""
+        return None
+
     def note_delivery(self, tx: Transaction) -> None:
         """Called when a chat or the email server has accepted the message.
 

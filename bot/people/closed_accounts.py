@@ -8,6 +8,7 @@ A "browser account" is the account with which a member uses Plenary's web pages.
 """
 
 from bot.domain.keys import join_key
+from bot.domain.people.account_changes import ChangeKind, ChangeState
 from bot.domain.people.codes import SESSION_CODE_KIND
 from bot.domain.people.people import ClosureState, IdentityKey, Platform
 from bot.facts.closed_accounts import can_still_sign_in, may_have_left
@@ -15,7 +16,7 @@ from bot.facts.prompts import list_secretary_ids
 from bot.people.cards.closed_accounts import AccountClosed
 from bot.ports import Transaction
 
-_SELF_SERVICE_CODE_KINDS = ("sign-in", "link", "link-pending", "mail-code")
+_SELF_SERVICE_CODE_KINDS = ("sign-in", "link", "mail-code")
 """The kinds of codes that people can get for themselves: to sign in, link accounts or verify an address."""
 
 
@@ -73,3 +74,6 @@ def revoke_sessions_and_codes(tx: Transaction, member_id: int) -> None:
     )
     for kind in _SELF_SERVICE_CODE_KINDS:
         tx.codes.revoke(kind, lambda payload: payload.get("member") == member_id)
+    for change in tx.account_changes.of_member(member_id):
+        if change.kind is ChangeKind.LINK and change.is_open:  # it may come from one of those codes
+            tx.account_changes.set_state(change.id, ChangeState.WITHDRAWN)

@@ -16,22 +16,20 @@ from datetime import datetime, timedelta
 from urllib.parse import quote
 
 from bot.domain.keys import join_key
-from bot.domain.people.codes import INVITATION_LIFETIME, SIGN_IN_LINK_LIFETIME
+from bot.domain.people.codes import INVITATION_LIFETIME, SIGN_IN_LINK_LIFETIME, make_code
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text, hash_text
-from bot.facts.closed_accounts import list_retained_accounts
+from bot.facts.closed_accounts import is_only_listed, list_retained_accounts
 from bot.notifications.notification import Notification, RenderContext
-from bot.people.account_codes import issue_account_code
 from bot.people.cards import code_mails as cards
+from bot.people.cards.announcements import ProfileChangedMail, render_announcement
 from bot.people.cards.code_mails import (
-    AccountCodeMail,
     AddressCodeMail,
     InvitationMail,
     MailWithSecret,
     SignInMail,
     WelcomeMail,
 )
-from bot.people.signing_in import is_only_listed, make_code
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -39,7 +37,7 @@ VERIFICATION_CODE_KIND = "mail-code"
 """The kind, in `tx.codes`, of the codes that verify an email address."""
 
 
-def send_invitation(tx: Transaction, member_id: int, inviter_id: int) -> None:
+def send_invitation(tx: Transaction, member_id: int, inviter_id: int | None) -> None:
     """Emails an invitation, at most once a minute to the same address, because people press twice."""
     address_hash = hash_text(tx.people.member(member_id).mail)[:8]
     key = join_key("invitation", f"{tx.now:%Y-%m-%dT%H:%M}", address_hash)
@@ -102,8 +100,8 @@ def build_secret_email(mail: Notification, ctx: RenderContext) -> tuple[str, Car
     """
     if ctx.tx.now >= ctx.deadline:
         return None
-    if isinstance(mail, AccountCodeMail):
-        return _build_account_code_email(mail, ctx)
+    if isinstance(mail, ProfileChangedMail):
+        return mail.address, render_announcement(ctx, mail.added_account_id)
     if isinstance(mail, AddressCodeMail):
         return _build_verification_email(ctx)
     if not _has_trusted_address(ctx.tx, ctx.reader):
@@ -126,19 +124,6 @@ def _build_verification_email(ctx: RenderContext) -> tuple[str, Card] | None:
         code, VERIFICATION_CODE_KIND, {"member": member.id, "address": requested_address}, ctx.deadline
     )
     return requested_address, cards.render_verification_code(code, ctx.l10n)
-
-
-def _build_account_code_email(mail: AccountCodeMail, ctx: RenderContext) -> tuple[str, Card] | None:
-    tx = ctx.tx
-    try:
-        account = tx.accounts.get_by_id(mail.account_id)
-    except LookupError:  # its owner was erased while the email waited
-        return None
-    code = issue_account_code(tx, account, ctx.reader, ctx.deadline)
-    if code is None:
-        return None
-    card = cards.render_account_code(tx, code, account, ctx.deadline, ctx.l10n)
-    return tx.mailboxes.get(ctx.reader.id).address, card
 
 
 def make_sign_in_link(url: str) -> tuple[str, str]:
@@ -184,31 +169,25 @@ def _build_sign_in_email(mail: Notification, ctx: RenderContext) -> tuple[str, C
     return member.mail, cards.render_welcome(tx, link, expires_at, l10n)
 
 
-def redirect_email(tx: Transaction, member: Member) -> bool:
+def redirect_email(tx: Transaction, member: Member) -> None:
     """Sends emails to a member's corrected address from now on, and revokes links sent to the old one.
 
-    An invited member who has no account yet gets a new invitation. Returns whether the member gets email at
-    all.
+    An invited member who has no account yet gets a new invitation.
     """
     tx.people.set(member.id, has_stopped_mail=False)  # somebody at the wrong address may have stopped it
     tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
     if _is_invited_without_account(tx, member):
-        key = join_key(InvitationMail.name, member.id, tx.now)
-        InvitationMail(member.id).send(tx, [member.id], key=key, deadline=tx.now + INVITATION_LIFETIME)
-        return True
+        send_invitation(tx, member.id, inviter_id=None)
     web_accounts = [
         identity for identity in tx.accounts.of_member(member.id) if identity.key.platform is Platform.WEB
     ]
-    has_verified_address = bool(tx.mailboxes.get(member.id).address)
     # A secretary from the settings has a browser account whose user id is an email address.
     is_in_settings = any("@" in identity.key.user for identity in web_accounts)
-    if not (has_verified_address or is_in_settings):
-        return False
-    tx.mailboxes.confirm(member.id, member.mail)
-    for account in web_accounts:
-        # If the old address has bounced, the account is marked as unreachable. `None` removes that mark.
-        tx.accounts.mark_unreachable(account.key, reason=None)
-    return True
+    if tx.mailboxes.get(member.id).address or is_in_settings:
+        tx.mailboxes.confirm(member.id, member.mail)
+        for account in web_accounts:
+            # If the old address has bounced, the account is marked as unreachable. `None` removes that mark.
+            tx.accounts.mark_unreachable(account.key, reason=None)
 
 
 def _is_invited_without_account(tx: Transaction, member: Member) -> bool:

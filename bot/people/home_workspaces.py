@@ -8,14 +8,14 @@ A workspace is "admitted" once the secretariat lets its people take part. A memb
 they are confirmed, or hold an office or a seat.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from bot.domain.people.people import Identity, IdentityKey
+from bot.domain.people.people import Identity, IdentityKey, Platform
 from bot.domain.refusal import Refusal
 from bot.facts.people import find_account, find_tenant
-from bot.people.merging import merge_members
+from bot.people.identity_rules import unite_platform_accounts
 from bot.ports import Transaction
 from bot.ports.people import NotIntroduced
 from bot.requests import Hints, Request
@@ -82,8 +82,8 @@ def _unite_accounts(
             tx.accounts.set_tenant(stored_account, key.tenant)
     survivor = tx.people.member(stored_account.member_id)
     for duplicate_id in sorted(duplicate_ids):
-        with suppress(Refusal):  # both are voters in an open vote; a later request tries again
-            survivor = merge_members(tx, tx.people.member(duplicate_id), survivor, actor_id=survivor.id)
+        with suppress(Refusal):  # they belong to different organisations
+            survivor = unite_platform_accounts(tx, tx.people.member(duplicate_id), survivor)
 
 
 def _is_owner_in_community(tx: Transaction, account: Identity) -> bool:
@@ -93,3 +93,22 @@ def _is_owner_in_community(tx: Transaction, account: Identity) -> bool:
 def _is_workspace_admitted(tx: Transaction, key: IdentityKey) -> bool:
     tenant = find_tenant(tx, key)
     return tenant is not None and tenant.admitted_at is not None
+
+
+def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mapping[str, str]) -> None:
+    """Gives accounts the new user ids that a platform has assigned. `ids` maps old ids to new ones.
+
+    If somebody is already stored under their new id as well, the two members are merged.
+    """
+    for old_id, new_id in ids.items():
+        old_account = tx.accounts.get(IdentityKey(platform, tenant, old_id))
+        if old_account is None or old_id == new_id:
+            continue
+        new_account = tx.accounts.get(IdentityKey(platform, tenant, new_id))
+        if new_account is None:
+            tx.accounts.copy_with_user_id(old_account, new_id)
+        elif new_account.member_id != old_account.member_id:
+            duplicate = tx.people.member(new_account.member_id)
+            survivor = tx.people.member(old_account.member_id)
+            with suppress(Refusal):  # they belong to different organisations
+                unite_platform_accounts(tx, duplicate, survivor)

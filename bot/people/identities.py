@@ -11,18 +11,17 @@ These functions often run on a read-only snapshot. If they have to store somethi
 `NotIntroduced`, and the caller repeats the call in a transaction that can write.
 """
 
-from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from bot.domain import zones
-from bot.domain.people.people import Likeness, Member, Platform, compare_members, find_profile_changes
-from bot.domain.refusal import Refusal
-from bot.facts.people import find_account_owner, is_admitted_individually
-from bot.facts.second_accounts import SecondAccount, is_kept_apart, list_second_accounts
-from bot.people.cards.corrections import SamePersonSuspected
-from bot.people.cards.second_accounts import SecondAccountWaiting
+from bot.domain.keys import join_key
+from bot.domain.people.names import split_full_name
+from bot.domain.people.people import Member, Platform, find_profile_changes
+from bot.facts.lookalikes import list_pairs_of
+from bot.facts.people import is_admitted_individually
+from bot.people import identity_rules
+from bot.people.cards.announcements import NameKept
 from bot.people.enrolment import enrol, may_enrol_at_once
-from bot.people.merging import ask_whether_same, merge_members
 from bot.people.workspaces import ask_to_admit
 from bot.phrases import Localizers
 from bot.ports import Transaction
@@ -78,8 +77,7 @@ def find_and_update_sender(tx: Transaction, request: Request) -> KnownPerson | N
             _store_tenant_name(tx, request)
         # A club's confirmed members may take part even from a tenant that is not admitted.
         return replace(sender, is_admitted=is_admitted_individually(tx, sender.member))
-    if request.hints.mail:
-        sender = _match_by_email(tx, sender, request)
+    sender = _match_by_email(tx, sender, request.hints.mail)
     return _enrol_sender(tx, sender, request)
 
 
@@ -88,7 +86,7 @@ def _enrol_sender(tx: Transaction, sender: KnownPerson, request: Request) -> Kno
 
     They need none if they hold an office or a seat. They also need none if they belong to the admitted
     workspace and are no guest there, unless a secretary has declined them. Somebody who has left always needs
-    one.
+    one, and somebody who looks like a member has to wait.
     """
     belongs_to_workspace = request.identity.platform is not Platform.WEB and not request.hints.may_be_guest
     # For somebody who is not enrolled yet, being in the community means that they hold an office or a seat.
@@ -98,6 +96,8 @@ def _enrol_sender(tx: Transaction, sender: KnownPerson, request: Request) -> Kno
     if not may_enrol_at_once(tx, sender.member):
         return sender
     if not holds_office_or_seat and tx.channel_people.is_declined(request.identity):
+        return sender
+    if identity_rules.hold_enrolment(tx, sender.member):
         return sender
     if tx.is_snapshot:
         raise NotIntroduced
@@ -144,78 +144,37 @@ def _update_profile(tx: Transaction, sender: KnownPerson, old_hints: Hints, new_
         "mail": new_hints.mail if sender.is_admitted else "",
     }
     changes = find_profile_changes(sender.member, old_values, new_values)
+    if "name" in changes and not _accept_name(tx, sender.member, changes["name"]):
+        del changes["name"]
     if not changes:
         return sender
     tx.people.set(sender.member.id, **changes)
-    return replace(sender, member=tx.people.member(sender.member.id))
+    member = tx.people.member(sender.member.id)
+    if member.is_in_community and changes.keys() & {"name", "mail"}:
+        # Their profile has come late, or has a new address, and may show that they were enrolled twice.
+        pairs = [pair for pair in list_pairs_of(tx, member) if pair.newcomer.is_in_community]
+        identity_rules.ask_secretariat(tx, pairs)
+    return replace(sender, member=member)
 
 
-def _match_by_email(tx: Transaction, sender: KnownPerson, request: Request) -> KnownPerson:
-    """Merges the sender with a listed person who has their email address. In doubt, it asks the secretariat.
+def _accept_name(tx: Transaction, member: Member, name: str) -> bool:
+    """Returns whether a member gets the new name of their account. They are told if it is taken."""
+    if not member.is_in_community or not split_full_name(member.name):  # it is their first real name
+        return True
+    if identity_rules.find_name_holder(tx, member, name):
+        NameKept(member.id).send(tx, [member.id], key=join_key(NameKept.name, tx.now))
+        return False
+    return bool(split_full_name(name))
+
+
+def _match_by_email(tx: Transaction, sender: KnownPerson, address: str) -> KnownPerson:
+    """Links the sender to a listed person who has their email address, and returns the sender.
 
     This runs on every request until the sender is confirmed, because a list may be imported later. After that
-    it only runs when their address changes. Returns the sender, who may have been merged.
+    it only runs when their address changes.
     """
-    is_new_address = sender.previous_hints is not None and sender.previous_hints.mail != request.hints.mail
-    if sender.member.organisation_id is not None and not is_new_address:
+    is_new_address = sender.previous_hints is not None and sender.previous_hints.mail != address
+    if not address or (sender.member.organisation_id is not None and not is_new_address):
         return sender
-    others = [m for m in tx.people.find_by_email(request.hints.mail) if m.id != sender.member.id]
-    likeness = _compare_with_sender(tx, sender, others)
-    candidates = [m for m in others if likeness[m.id] is not Likeness.OTHER]
-    if len(candidates) == 1 and likeness[candidates[0].id] is Likeness.SAME:
-        return _merge_sender(tx, sender, listed=candidates[0])
-    # If the sender is new in Teams, they may be a `known` member who has the same address.
-    possible_matches = [pair.known for pair in list_second_accounts(tx, sender.member)]
-    _ask_secretariat(tx, sender, {*candidates, *possible_matches})
-    return sender
-
-
-def _compare_with_sender(
-    tx: Transaction, sender: KnownPerson, others: Iterable[Member]
-) -> dict[int, Likeness]:
-    """Returns, by member id, whether each of `others` is the sender, may be, or is somebody else.
-
-    All of `others` have the sender's email address. That is enough for `SAME` if the other member is
-    confirmed and has no account, unless the sender or their workspace belongs to a different organisation.
-    """
-    workspace_owner_id = find_account_owner(tx, sender.identity)  # an organisation, if any
-    return {
-        other.id: compare_members(
-            sender.member,
-            other,
-            has_account=bool(tx.accounts.of_member(other.id)),
-            workspace_owner_id=workspace_owner_id,
-        )
-        for other in others
-    }
-
-
-def _merge_sender(tx: Transaction, sender: KnownPerson, listed: Member) -> KnownPerson:
-    """Merges the sender with a listed person if that is possible now, and returns the updated sender."""
-    if tx.is_snapshot:
-        raise NotIntroduced
-    try:
-        survivor = merge_members(tx, sender.member, listed, actor_id=listed.id)
-    except Refusal:  # both are voters in an open vote; a later request tries again
-        return sender
-    return replace(sender, member=survivor, identity=replace(sender.identity, member_id=survivor.id))
-
-
-def _ask_secretariat(tx: Transaction, sender: KnownPerson, others: Collection[Member]) -> None:
-    """Asks the secretariat whether each of `others` is the same person as the sender.
-
-    It skips those about whom it has asked before, and those whom a secretary has declared to be somebody
-    else.
-    """
-    already_asked_ids = {
-        kind.from_prompt(delivery.prompt).other_id
-        for kind in (SamePersonSuspected, SecondAccountWaiting)
-        for delivery in tx.deliveries.list_about((kind.name,), sender.member.id)
-    }
-    for other in sorted(others, key=lambda member: member.id):
-        pair = SecondAccount(sender.identity, sender.member, other)
-        if other.id in already_asked_ids or is_kept_apart(tx, pair):
-            continue
-        if tx.is_snapshot:
-            raise NotIntroduced
-        ask_whether_same(tx, sender.member, other)
+    member = identity_rules.link_listed_person(tx, sender.member, sender.identity, address)
+    return replace(sender, member=member, identity=replace(sender.identity, member_id=member.id))

@@ -37,6 +37,7 @@ from bot.domain.people.similar_names import find_similar_names
 from bot.domain.refusal import Phrase, Refusal, phrase
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Problem
+from bot.facts.lookalikes import is_waiting
 from bot.facts.people import find_account_owner
 from bot.groups.names import check_names
 from bot.people.listed_people import PeopleIndex, matches_name
@@ -353,6 +354,8 @@ class _ImportPlanner:
             return phrase("{word} has left", word=quoted_name)
         if self._uses_foreign_workspace(entry.member.id, new_organisation):
             return phrase("{word} uses another organisation’s workspace", word=quoted_name)
+        if is_waiting(self._tx, entry.member):
+            return phrase("{word} has the name or the email address of a member", word=quoted_name)
         return None
 
     def _uses_foreign_workspace(self, member_id: int, organisation: str) -> bool:

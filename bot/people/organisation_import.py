@@ -23,7 +23,7 @@ from bot.domain.people.list_lines import WordMeanings, find_kind, fold_role
 from bot.domain.people.list_plans import ImportPlan, PlannedPerson
 from bot.domain.people.organisation_columns import TRANSLATED_COLUMNS
 from bot.domain.people.organisation_import import ParsedList, read_list
-from bot.domain.people.people import Member, Platform
+from bot.domain.people.people import Member
 from bot.domain.spelling import fold_text
 from bot.facts.automatic_items import fill_upcoming_agendas
 from bot.facts.organisations import select_new_rows
@@ -35,8 +35,8 @@ from bot.groups.names import make_slug
 from bot.people.cards.claims import ClaimConfirmed
 from bot.people.claims import finish_confirmation
 from bot.people.enrolment import enrol
+from bot.people.identity_rules import keep_listed_apart
 from bot.people.list_planning import index_organisations
-from bot.people.merging import ask_whether_same
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 
@@ -133,6 +133,8 @@ def apply_import_plan(tx: Transaction, plan: ImportPlan, actor_id: int | None) -
         return
     organisation_ids = {organisation.name: organisation.id for organisation in tx.organisations.all_listed()}
     members = {entry: _import_person(tx, entry, organisation_ids, actor_id) for entry in plan.people}
+    new_ids = {member.id for entry, member in members.items() if entry.member is None}
+    keep_listed_apart(tx, new_ids, {member.id for member in members.values()}, actor_id)
     # A group needs a founder, and the operator may import a list before there is a secretary.
     founder_id = actor_id or _choose_founder_id(tx, members.values())
     for name in plan.new_groups:
@@ -231,28 +233,4 @@ def import_organisations(tx: Transaction, rows: Sequence[OrganisationRow]) -> tu
         tx.log.append(
             "organisation-added", Key.ORGANISATION.of(organisation_id), {"organisation": organisation_id}
         )
-    for row in new_rows:
-        # This is the address of the organisation's delegate, who was just added as a member.
-        if row.mail:
-            _merge_former_member(tx, row.mail)
     return len(new_rows), len(rows) - len(new_rows)
-
-
-def _merge_former_member(tx: Transaction, mail: str) -> None:
-    """Merges somebody who has left an organisation with the newly imported member of the same email address.
-
-    That happens at once only if the former member has no account. If they use only a browser, the secretariat
-    is asked. If they have a chat account, they are recognised when they next write.
-    """
-    address_owners = tx.people.find_by_email(mail)
-    confirmed = [member for member in address_owners if member.organisation_id is not None]
-    if len(confirmed) != 1:
-        return
-    (imported,) = confirmed
-    for owner in address_owners:
-        platforms = {account.key.platform for account in tx.accounts.of_member(owner.id)}
-        has_left = owner.organisation_id is None
-        if has_left and not platforms:
-            tx.merge_members(owner.id, imported.id)
-        elif has_left and platforms == {Platform.WEB}:
-            ask_whether_same(tx, owner, imported)

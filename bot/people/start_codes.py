@@ -9,12 +9,12 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from bot.domain.keys import Key
-from bot.domain.people.codes import INVITATION_LIFETIME
+from bot.domain.people.codes import CODE_ALPHABET, INVITATION_LIFETIME, make_code
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.refusal import Refusal
+from bot.facts.lookalikes import list_namesakes
 from bot.people.enrolment import enrol
-from bot.people.merging import merge_members
-from bot.people.signing_in import CODE_ALPHABET, make_code
+from bot.people.identity_rules import open_profile
 from bot.people.workspaces import admit_workspace
 from bot.ports import Transaction
 from bot.ports.messenger import Connection
@@ -39,10 +39,10 @@ Before any other words, `start` is not this command: “start a vote”.
 
 
 def has_secretary_in_chat(tx: Transaction) -> bool:
-    """Whether a secretary has a Slack or Teams account, so that no setup code is needed."""
+    """Whether a secretary has an open Slack or Teams account, so that no setup code is needed."""
     secretaries = tx.people.list_with_role("secretary")
     accounts = (account for secretary in secretaries for account in tx.accounts.of_member(secretary.id))
-    return any(account.key.platform is not Platform.WEB for account in accounts)
+    return any(account.is_in_chat and not account.is_closed for account in accounts)
 
 
 def find_sole_secretary(tx: Transaction) -> Member | None:
@@ -83,7 +83,7 @@ def use_start_code(tx: Transaction, typed_code: str, account: IdentityKey, membe
             "This setup code is for another workspace.",
             remedy="Enter the setup code in the workspace that was chosen when Plenary was installed.",
         )
-    member = _merge_with_sole_secretary(tx, member, payload)
+    member = _open_existing_profile(tx, member, payload)
     tx.people.grant_role(member.id, "secretary")
     tx.log.append("secretary-named", Key.MEMBER.of(member.id), {"member": member.id}, member.id)
     for workspace in workspaces:
@@ -110,15 +110,20 @@ def _build_refusal(tx: Transaction, member: Member) -> Refusal:
     return Refusal("This community already has a secretary.", remedy="A setup code can only be used once.")
 
 
-def _merge_with_sole_secretary(tx: Transaction, member: Member, payload: Mapping[str, Any]) -> Member:
-    """Merges the member with the secretary for whom the code was issued, if there is one.
+def _open_existing_profile(tx: Transaction, sender: Member, payload: Mapping[str, Any]) -> Member:
+    """Links the sender to the only member of their name, and to a secretary who has begun in a browser.
 
     Returns the member who remains.
     """
+    namesakes = [member for member in list_namesakes(tx, sender.name) if member.is_in_community]
     secretary = find_sole_secretary(tx)
-    if secretary is None or secretary.id != payload["member"] or secretary.id == member.id:
-        return member
-    survivor = merge_members(tx, member, secretary, actor_id=secretary.id)
-    if survivor.name == survivor.mail:  # the settings give only an email address, and no name
-        tx.people.override_profile(survivor.id, name=member.name)
+    if len(namesakes) == 1 and not sender.is_in_community:
+        sender = open_profile(tx, sender, namesakes[0])
+    if secretary is None or secretary.id != payload["member"] or secretary.id == sender.id:
+        return sender
+    if any(account.is_in_chat for account in tx.accounts.of_member(secretary.id)):
+        return sender  # that secretary's chat account was closed, and this may be their successor
+    survivor = open_profile(tx, sender, secretary)
+    if not survivor.has_name:  # the settings give only an email address
+        tx.people.override_profile(survivor.id, name=sender.name)
     return survivor

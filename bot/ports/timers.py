@@ -21,6 +21,8 @@ class TimerKind(StrEnum):
 
     ABSENCE_BEGINS = "absence-begins"
     """Begins a member's planned absence."""
+    ACCOUNT_CHANGE = "account-change"
+    """Applies a proposed change to somebody's accounts if they have not objected in time."""
     AGENDA_FREEZE = "agenda-freeze"
     """Closes a meeting's agenda."""
     CALL_STEP = "call-step"

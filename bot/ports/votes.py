@@ -42,6 +42,8 @@ class CastingFacts:
     has_voted_for_other_unit: bool
     is_recused: bool = False
     """Whether the unit has recused itself."""
+    has_account_limit: bool = False
+    """Whether the member can take part in this vote only from certain accounts."""
 
 
 @dataclass(frozen=True, slots=True)

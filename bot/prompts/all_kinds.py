@@ -64,24 +64,19 @@ from bot.minutes.cards.steps import MinutesStepDue
 from bot.notifications.notification import MessageEdit, Notification
 from bot.notifications.reminder import Reminder
 from bot.people.cards.absences import AbsenceChanged
+from bot.people.cards.account_changes import ChangeAsked, ChangeEnded, ChangeUndelivered
+from bot.people.cards.announcements import AccountsJoined, NameKept, ProfileChanged, ProfileChangedMail
 from bot.people.cards.claims import ClaimConfirmed, ClaimMade, ClaimRefused
 from bot.people.cards.closed_accounts import AccountClosed
-from bot.people.cards.code_mails import (
-    AccountCodeMail,
-    AddressCodeMail,
-    InvitationMail,
-    SignInMail,
-    WelcomeMail,
-)
-from bot.people.cards.corrections import AccountLinkRequested, SamePersonSuspected
+from bot.people.cards.code_mails import AddressCodeMail, InvitationMail, SignInMail, WelcomeMail
 from bot.people.cards.delegates import DelegateChanged
 from bot.people.cards.enquiries import EnquiryAnswered, EnquiryReceived
 from bot.people.cards.handover import OrganisationHandover
 from bot.people.cards.leaving import AccountDetached, ActionOwnerLeft, PersonLeft
+from bot.people.cards.lookalikes import AccountsKeptApart, SamePersonSuspected
 from bot.people.cards.offices import OfficeChanged
 from bot.people.cards.own_data import ErasurePlanned
 from bot.people.cards.own_files import FilesLeftBehind
-from bot.people.cards.second_accounts import AccountsJoined, AccountsKeptApart, SecondAccountWaiting
 from bot.people.cards.workspaces import (
     ClientSecretExpiring,
     ConnectionCut,
@@ -150,9 +145,10 @@ REMINDER_KINDS: tuple[type[Reminder], ...] = (
 MESSAGE_KINDS: tuple[type[Notification], ...] = (
     AbsenceChanged,
     AccountClosed,
-    AccountCodeMail,
     AccountDetached,
-    AccountLinkRequested,
+    ChangeAsked,
+    ChangeUndelivered,
+    ChangeEnded,
     AccountsJoined,
     AccountsKeptApart,
     ActionAssigned,
@@ -241,7 +237,9 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     ScheduledUpdateRequest,
     SeatOffered,
     SeatTermEnded,
-    SecondAccountWaiting,
+    ProfileChanged,
+    ProfileChangedMail,
+    NameKept,
     SeatTermEnding,
     SeatVacated,
     SessionChanged,

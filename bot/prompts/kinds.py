@@ -12,6 +12,7 @@ from functools import partial
 
 from bot.commands.access import has_right
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.account_changes import ANSWER_PERIOD
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
@@ -28,8 +29,8 @@ from bot.minutes.cards.actions import ActionReminder
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Position, Timing, ToDo
 from bot.notifications.reminder import Reminder
+from bot.people.cards.account_changes import ChangeAsked
 from bot.people.cards.claims import ClaimMade
-from bot.people.cards.corrections import AccountLinkRequested
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.all_kinds import MESSAGE_KINDS, REMINDER_KINDS
@@ -282,7 +283,11 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
         yield _build_prompt(kind, candidate.id, tx.now, member)
     for claim in duties.claims:  # newcomers who say that they work for the member's organisation
         yield _build_prompt(ClaimMade, claim.id, tx.now, member)
-    yield _build_prompt(AccountLinkRequested, member.id, tx.now, member)
+    for change in tx.account_changes.of_member(member.id):
+        if change.is_open:
+            yield _build_prompt(
+                ChangeAsked, change.id, change.due_at or change.made_at + ANSWER_PERIOD, member
+            )
 
 
 def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:

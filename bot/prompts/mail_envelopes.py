@@ -17,7 +17,8 @@ from bot.meetings.calendar_entries import CalendarDifference, list_calendar_diff
 from bot.meetings.calendar_invitations import CalendarInvitation
 from bot.meetings.cards.calendar_invitations import add_decline_option, build_invitation
 from bot.notifications.notification import RenderContext
-from bot.people.cards.code_mails import AccountCodeMail, AddressCodeMail
+from bot.people.cards.announcements import ProfileChangedMail
+from bot.people.cards.code_mails import AddressCodeMail
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.messenger import Envelope
@@ -60,9 +61,9 @@ def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, l
     writer = next(filter(None, writers), None)
     reply_to, reply_note = _route_replies(tx, writer, l10n)
     kind_name = prompts[0].kind
-    # These two emails verify an address that is not the member's yet. With `member_id=0`, they have no link
-    # that stops the member's emails.
-    is_address_unverified = kind_name in (AccountCodeMail.name, AddressCodeMail.name)
+    # These two emails go to an address that is not the member's yet, or any more. With `member_id=0`, they
+    # have no link that stops the member's emails.
+    is_address_unverified = kind_name in (ProfileChangedMail.name, AddressCodeMail.name)
     return Envelope(
         community,
         reasons=(*dict.fromkeys(reasons), reply_note),

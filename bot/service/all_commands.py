@@ -91,6 +91,7 @@ from bot.minutes.commands import steps as minutes_steps
 from bot.minutes.commands import texts as minutes_texts
 from bot.people.commands import (
     absences,
+    account_changes,
     accounts,
     channel_people,
     claims,
@@ -103,6 +104,7 @@ from bot.people.commands import (
     handover,
     invitations,
     leaving,
+    lookalikes,
     mail,
     new_claim,
     offices,
@@ -158,7 +160,8 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         translations, versions, consensus, poll_list, poll_corrections,
         elections, club_elections, nominations, candidacies,
         closing, extending, resuming, ties, challenges, recusing,
-        recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,
+        recorded_ballots, settings, quiet_hours, corrections, lookalikes, account_changes, offices, desk,
+        nudge, invite_all, send_briefing,
         community_settings, meeting_settings, reminders, remind_once,
         leaving, absences, mail, closed_accounts, accounts, delegates, handover, invitations, workspaces,
         organisation_import, own_data, tools, seats, why, sign_ups, sign_off,

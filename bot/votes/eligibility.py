@@ -8,7 +8,7 @@ representatives as individuals (`PERSONS`), or the holders of a board's seats (`
 `rule.roll` says whether that means all members, those present, or those who signed up for the meeting.
 """
 
-from bot.commands.access import build_unconfirmed_refusal
+from bot.commands.access import build_lookalike_refusal, build_unconfirmed_refusal
 from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.domain.people.organisations import Organisation
@@ -16,6 +16,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.profiles import Body, Kind, Roll
 from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.domain.votes.votes import UNOPENED_STATES, Unit, Vote
+from bot.facts.lookalikes import is_waiting
 from bot.facts.people import find_claim
 from bot.facts.votes import find_voting_unit
 from bot.ports import Transaction
@@ -43,7 +44,20 @@ def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
         if not ctx.actor.admitted:  # an outsider gets no details of the vote
             raise refusal from None
         raise build_not_voter_refusal(ctx, facts.vote) from None
+    if facts.has_account_limit:
+        refuse_late_account(ctx, facts.vote)
     return facts
+
+
+def refuse_late_account(ctx: Context, vote: Vote) -> None:
+    """Refuses an account that came during the vote in a way that a secretary could have used (RULES §2)."""
+    if ctx.tx.account_changes.is_shut_out(ctx.member.id, ctx.identity.id, vote.id):
+        raise NotAllowed(
+            "This account cannot take part in vote {number}, because the secretariat gave it access "
+            "after the vote had opened.",
+            number=vote.id,
+            remedy="Use an account that you had before, if you have one. Later votes are not affected.",
+        )
 
 
 def refuse_consensus_call(vote: Vote) -> None:
@@ -64,6 +78,8 @@ def ask_for_organisation(ctx: Context) -> Reply:
     # The runner fails if a handler has checked no permission. This function casts no ballot, so it only marks
     # the permission as checked.
     ctx.checked_actions.add(Action.CAST)
+    if is_waiting(ctx.tx, ctx.member):
+        raise build_lookalike_refusal(Refusal("Your vote was not counted because you are not a member yet."))
     if find_claim(ctx.tx, ctx.member):
         raise Refusal(
             "Your vote was not counted because your organisation has not been confirmed yet.",

@@ -10,7 +10,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.notifications.notification import RenderContext
-from bot.people.cards.corrections import SamePersonSuspected
+from bot.people.cards.lookalikes import SamePersonSuspected
 from bot.people.organisation_import import import_organisations
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction

@@ -2,7 +2,7 @@
 
 from bot.domain.community import OrganisationRow
 from bot.domain.people.people import Member
-from bot.people.cards.corrections import SamePersonSuspected
+from bot.people.cards.lookalikes import SamePersonSuspected
 from bot.people.organisation_import import import_organisations
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction

@@ -18,6 +18,7 @@ from bot.domain.groups.standing import Standing, StandingStep
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateContent, UpdateKind
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.routine import Routine
+from bot.domain.people.account_changes import ChangeKind
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.profiles import Body, Kind
@@ -195,16 +196,18 @@ class World:
         self.tx.elections.add_vote(election_id, self.vote(VoteState.DRAFT), None)
         return election_id
 
-    def second_account(self) -> tuple[int, str]:
-        newcomer = self.tx.people.add("Ben in Teams", "en", "UTC")
-        self.tx.accounts.add(IdentityKey(Platform.TEAMS, "tenant", "ben"), newcomer.id, Hints())
-        for member in (newcomer, self.ben):
-            self.tx.people.set(member.id, mail="ben@example.org")
+    def lookalike(self) -> tuple[int, str]:
+        newcomer = self.tx.people.add(self.ben.name, "en", "UTC")
+        self.tx.accounts.add(IdentityKey(Platform.WEB, "web", "second-ben"), newcomer.id, Hints())
         return newcomer.id, str(self.ben.id)
 
-    def linking(self) -> int:
-        self.tx.codes.issue(f"pending:{self.ana.id}", "link-pending", {}, self.tx.now + DAY)
-        return self.ana.id
+    def account_change(self) -> int:
+        changes = self.tx.account_changes
+        change = changes.add(
+            ChangeKind.ADDRESS, self.ana.id, address="a@example.org", proposer_id=self.ben.id
+        )
+        changes.set_due_time(change.id, self.tx.now + DAY)
+        return change.id
 
     def candidate(
         self, consent: Consent, state: ElectionState = ElectionState.NOMINATING, seat: str = ""
@@ -540,9 +543,12 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "secret-expires": World.secret,
     "workspace-waits": World.workspace,
     "admitted": World.workspace,
-    "link": World.linking,
-    "same-person": lambda w: (w.ana.id, str(w.ben.id)),
-    "second-account": World.second_account,
+    "account-change": World.account_change,
+    "account-change-undelivered": World.account_change,
+    "account-change-ended": World.account_change,
+    "same-person": World.lookalike,
+    "profile-changed": lambda w: w.ana.id,
+    "name-kept": lambda w: w.ana.id,
     "accounts-joined": lambda w: w.ana.id,
     "accounts-apart": lambda w: w.ana.id,
     "office": lambda w: w.ana.id,

@@ -558,6 +558,12 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "invitations": {"-": Row((), frozenset({"secretary"}))},
         "keep-member": {"-": Row((f"#{world.members['person']}",), frozenset({"secretary"}))},
         "not-same": {"-": Row((f"#{world.members['person']}",), frozenset({"secretary"}))},
+        "show-code": {"-": Row((f"#{world.members['person']}",), frozenset({"secretary"}))},
+        "that-is-me": {"-": Row((), EVERYONE)},
+        "somebody-else": {"-": Row((), EVERYONE)},
+        "agree-change": {"-": Row(("1",), EVERYONE)},
+        "decline-change": {"-": Row(("1",), EVERYONE)},
+        "stop-change": {"-": Row(("1",), frozenset({"secretary"}))},
         "same": {
             "-": Row(
                 (f"#{world.members['person']}", "as", f"#{world.members['lead']}"), frozenset({"secretary"})

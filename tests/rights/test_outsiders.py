@@ -45,8 +45,9 @@ SENTENCES = (
     "I cannot come to the Training call",
 )
 FOR_ANYBODY = {
-    "account-ended", "accounts-apart", "admitted", "calendar-invitation", "enquiry-reply", "left", "link",
-    "mail-account-code", "mail-code", "mail-invitation", "mail-sign-in", "mail-welcome", "office",
+    "account-ended", "accounts-apart", "admitted", "calendar-invitation", "enquiry-reply", "left",
+    "account-change", "account-change-ended", "accounts-joined", "profile-changed", "mail-profile-changed",
+    "mail-code", "mail-invitation", "mail-sign-in", "mail-welcome", "office",
     "refused-claim", "reply-unconfirmed", "rewritten", "to-be-forgotten",
 }  # fmt: skip
 """Messages about the reader's own account, cancellations for their calendar, and edits of other messages."""

@@ -7,7 +7,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
-from bot.people.merging import add_account_ids
+from bot.people.home_workspaces import add_account_ids
 from bot.ports import Transaction
 from bot.ports.people import NotIntroduced
 from bot.requests import ConversationKey, Hints

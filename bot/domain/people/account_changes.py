@@ -26,6 +26,8 @@ class ChangeState(StrEnum):
     AGREED = "agreed"
     UNANSWERED = "unanswered"
     """The time to answer is over."""
+    USED = "used"
+    """The invitation has applied, and its code has been entered."""
     DECLINED = "declined"
     WITHDRAWN = "withdrawn"
 

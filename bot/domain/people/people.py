@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from enum import Enum, StrEnum
+from enum import StrEnum
 
 from bot.domain.people.hours import DEFAULT_HOURS, Hours
 from bot.domain.refusal import Refusal, phrase
@@ -209,39 +209,6 @@ def check_name(text: str) -> str:
     return name
 
 
-class Likeness(Enum):
-    """Whether two members are the same person."""
-
-    SAME = "same"
-    DOUBTFUL = "doubtful"
-    OTHER = "other"
-
-
-def compare_members(
-    member: Member, listed: Member, *, has_account: bool, workspace_owner_id: int | None
-) -> Likeness:
-    """Decides whether `member` is the person `listed`, who has the same email address (RULES §2).
-
-    The address is enough if `listed` is confirmed for an organisation and has no account. It is only a hint
-    if `listed` has an account (`has_account`), or if `member` writes from the workspace of another
-    organisation. `workspace_owner_id` is the organisation that owns that workspace, if any.
-    """
-    if listed.organisation_id is None or member.organisation_id not in (None, listed.organisation_id):
-        return Likeness.OTHER
-    is_foreign = workspace_owner_id not in (None, listed.organisation_id)
-    return Likeness.DOUBTFUL if has_account or is_foreign else Likeness.SAME
-
-
 def have_two_organisations(member: Member, other: Member) -> bool:
     """Whether both are confirmed, but for different organisations."""
     return len({member.organisation_id, other.organisation_id} - {None}) == 2
-
-
-def are_namesakes(member: Member, other: Member) -> bool:
-    """Whether two people have the same name, and their email addresses do not conflict.
-
-    It is meant for people of one organisation, but does not check that.
-    """
-    if fold_text(member.name) != fold_text(other.name):
-        return False
-    return not member.mail or not other.mail or fold_text(member.mail) == fold_text(other.mail)

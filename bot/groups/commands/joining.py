@@ -40,8 +40,8 @@ from bot.facts.groups import list_held_roles
 from bot.facts.organisations import has_organisations
 from bot.facts.people import find_claim
 from bot.groups.cards import joining as cards
+from bot.groups.cards.lookalikes import render_lookalike_question
 from bot.groups.cards.overview import name_group_kind, render_purpose, render_unrepresented_warnings
-from bot.groups.cards.second_accounts import explain_second_account, render_unconfirmed_account
 from bot.groups.commands.groups import new_group_buttons
 from bot.groups.roles import change_roles, plan_role_change
 from bot.requests import Reply
@@ -187,14 +187,12 @@ def _join_as_observer_button(ctx: Context, group: Group) -> Button | None:
 def _store_join_request(ctx: Context, group: Group, role: Role) -> Reply:
     """Stores a newcomer's request to join, and shows them the next step towards being confirmed."""
     ctx.tx.join_wishes.add(ctx.member.id, group.id, role)
+    if question := render_lookalike_question(ctx.tx, ctx.member, ctx.l10n):
+        join_note = ctx.l10n.text("You will join {group} once you have been confirmed.", group=group)
+        return Reply(question.add_notes(join_note))
     # They have already named their organisation, and are waiting for confirmation.
     if claim := find_claim(ctx.tx, ctx.member):
         return Reply(cards.render_pending_claim(ctx.tx, claim, ctx.l10n))
-    # They may already be a member under another account, which can be linked to this one.
-    account = ctx.identity.key
-    if next_step := explain_second_account(ctx.tx, account, ctx.member, ctx.l10n, mails=ctx.can_send_email):
-        join_note = ctx.l10n.text("You will join {group} once you have been confirmed.", group=group)
-        return Reply(render_unconfirmed_account(next_step, ctx.l10n).add_notes(join_note))
     # A club has no organisations to choose from, so the command `organisation` asks the secretariat at once.
     if not has_organisations(ctx.tx):
         return ctx.commands["organisation"].handler(ctx)

@@ -22,6 +22,7 @@ from bot.facts.organisations import describe_voting_rights
 from bot.facts.people import name_account
 from bot.people.cards import absences, delegates
 from bot.people.cards.offices import list_seat_fields
+from bot.people.identity_rules import require_free_name
 from bot.phrases import Cell, gettext_noop
 from bot.prompts.cards import reminders
 from bot.requests import Reply
@@ -140,6 +141,7 @@ def _read_name(ctx: Context) -> StoredValues:
 def set_name(ctx: Context) -> Reply:
     """Sets the member's name. From then on, the name in their chat profile does not overwrite it."""
     new_name = check_name(ctx.text("name"))
+    require_free_name(ctx.tx, ctx.member, new_name)
     ctx.propose(
         ctx.l10n.words("Change your name?"),
         ctx.l10n.text("Your name will be shown to others as {name}.", name=Strong(new_name)),

@@ -21,10 +21,9 @@ from bot.domain.community import choose_name
 from bot.domain.policy import Action
 from bot.facts.channel_people import can_add_members_from
 from bot.facts.page_parts import render_or_default
-from bot.facts.people import find_claim
 from bot.facts.tasks import Task
 from bot.facts.to_do import list_votes_awaiting_ballot
-from bot.groups.cards.second_accounts import explain_second_account, render_unconfirmed_account
+from bot.groups.cards.lookalikes import render_lookalike_question
 from bot.home.cards import start as start_cards
 from bot.home.cards import to_do
 from bot.home.cards.first_steps import render_first_steps
@@ -33,7 +32,7 @@ from bot.prompts.cards.first_tasks import lacks_groups
 from bot.prompts.cards.tasks import list_secretariat_tasks
 from bot.prompts.kinds import ON_DESK_KINDS, list_to_dos
 from bot.requests import Reply
-from bot.views import Actions, Button, Card, Element, Style
+from bot.views import Button, Card, Style
 
 router = Router()
 
@@ -55,7 +54,7 @@ def show_home(ctx: Context) -> Reply:
     is_greeting = not (args or args.line or args.pressed)
     if is_greeting and is_first_message(ctx):
         return show_introduction(ctx)
-    return _add_account_linking_hint(ctx, _show_start_page(ctx))
+    return _add_lookalike_question(ctx, _show_start_page(ctx))
 
 
 def is_first_message(ctx: Context) -> bool:
@@ -81,22 +80,18 @@ def add_introduction(ctx: Context, reply: Reply) -> Reply:
     return replace(reply, view=card.add_notes(replace(explanation, style=Style.MUTED)))
 
 
-def _add_account_linking_hint(ctx: Context, reply: Reply) -> Reply:
-    """Adds how to link accounts, if the sender's Teams account has the email address of another member.
+def _add_lookalike_question(ctx: Context, reply: Reply) -> Reply:
+    """Asks a sender who looks like a member whether they are that member.
 
-    A newcomer without a claim gets only this hint instead of the reply.
+    Somebody who has to wait for the answer gets only this question.
     """
     card = reply.view
-    hint = explain_second_account(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email)
-    if hint is None or not isinstance(card, Card) or not ctx.actor.admitted:
+    question = render_lookalike_question(ctx.tx, ctx.member, ctx.l10n) if ctx.actor.admitted else None
+    if question is None or not isinstance(card, Card):
         return reply
-    if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)):
-        return Reply(render_unconfirmed_account(hint, ctx.l10n))
-    text, button = hint
-    hint_elements: list[Element] = [text]
-    if button not in card.buttons:
-        hint_elements.append(Actions((button,)))
-    return replace(reply, view=replace(card, body=(*hint_elements, *card.body)))
+    if not ctx.member.is_in_community:
+        return Reply(question)
+    return replace(reply, view=replace(card, body=(*question.body, *card.body)))
 
 
 def _show_start_page(ctx: Context) -> Reply:
@@ -177,12 +172,12 @@ def show_introduction(ctx: Context) -> Reply:
     """
     reply = _show_start_page(ctx)
     if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE) or _needs_first_steps(ctx):
-        return _add_account_linking_hint(ctx, reply)
+        return _add_lookalike_question(ctx, reply)
     # `render_to_do_list` gives an empty list this title.
     is_empty = reply.view.title == ctx.l10n.words("Nothing to do")
     to_do_list = None if is_empty else reply.view
     card = start_cards.render_introduction(ctx.tx, ctx.member, ctx.l10n, to_do_list)
-    return _add_account_linking_hint(ctx, Reply(card))
+    return _add_lookalike_question(ctx, Reply(card))
 
 
 def explain_admission(ctx: Context, button: Button) -> Reply:

@@ -13,18 +13,17 @@ from typing import Self
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.people.mail import InvitationProgress
-from bot.domain.people.people import Identity, Member
+from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import command_hint
 from bot.facts.organisations import list_own_delegations
-from bot.facts.people import describe_member, find_tenant
-from bot.facts.second_accounts import CODE_EMAIL_KIND
+from bot.facts.people import describe_member
 from bot.notifications.audience import INVITATION_KIND
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Timing
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Actions, Card, Code, Element, Strong, Style, Text, link_button
+from bot.views import Actions, Card, Element, Strong, Style, Text, link_button
 
 
 class MailWithSecret(Notification):
@@ -47,19 +46,6 @@ class AddressCodeMail(MailWithSecret):
         "You will not receive any more emails at this address."
     )
     timing = Timing.URGENT
-
-
-class AccountCodeMail(MailWithSecret):
-    """Sends a member the code that a Teams account with their email address has requested."""
-
-    name = CODE_EMAIL_KIND
-    topic = gettext_noop("Your code for Teams")
-    reason = gettext_noop(
-        "If you did not request this code, do not share it with anyone, and tell the secretariat."
-    )
-    timing = Timing.URGENT
-
-    account_id: int
 
 
 class SignInMail(MailWithSecret):
@@ -224,35 +210,6 @@ def render_verification_code(code: str, l10n: Localizer) -> Card:
         l10n.text(
             "To receive messages at this email address, open Plenary and send {command} within one hour.",
             command=command_hint("mail", code),
-        ),
-    )
-
-
-def render_account_code(
-    tx: Transaction, code: str, account: Identity, expires_at: datetime, l10n: Localizer
-) -> Card:
-    """Renders the email with the code that links a Teams account.
-
-    It has no button, because a careless press must not let a stranger in. It leaves out the account's name,
-    in which the tenant's administrator could write anything.
-    """
-    tenant = expect(find_tenant(tx, account.key))
-    return l10n.card(
-        l10n.words("Your code for Teams"),
-        l10n.text(
-            "A Teams account in the tenant {tenant} uses your email address and has asked to be linked to "
-            "your Plenary account.",
-            tenant=Strong(tenant.name or tenant.key),
-        ),
-        l10n.text(
-            "If the account is yours, type this code in your chat with Plenary in Teams: {code}",
-            code=Code(code),
-        ),
-        l10n.text(
-            "The code works only once and expires on {at}. "
-            "Once linked, the Teams account will be able to act and vote in your name.",
-            Style.MUTED,
-            at=expires_at,
         ),
     )
 

@@ -12,14 +12,12 @@ from bot.commands.context import Context
 from bot.commands.params import PERSON_PARAM
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
-from bot.domain.keys import Key
 from bot.domain.people.mail import check_email_address
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.closed_accounts import can_still_sign_in, list_closed_accounts
-from bot.people.closed_accounts import close_browser_accounts
-from bot.people.commands.invitations import issue_invitation
+from bot.people.commands.invitations import invite_member
 from bot.requests import Reply
 
 router = Router()
@@ -49,17 +47,16 @@ def _require_closed_account(ctx: Context) -> None:
     never_asks=True,
 )
 def keep_person(ctx: Context) -> Reply:
-    """Keeps the person as a member. It invites them, unless they can still sign in another way."""
+    """Keeps the person as a member. It proposes an invitation, unless they can still sign in another way."""
     person = ctx.person()
     ctx.tx.organisations.lock(expect(person.organisation_id))  # guards against a double press
     if can_still_sign_in(ctx.tx, person.id):
         return _keep_without_invitation(ctx, person)
     ctx.propose(ctx.l10n.words("Invite {person}?", person=person.name), yes=ctx.l10n.words("Invite"))
-    if ctx.text("mail"):
-        person = _replace_email_address(ctx, person, check_email_address(ctx.text("mail")))
-    organisation = ctx.tx.organisations.get(expect(person.organisation_id))
-    # This also gives up the closed accounts.
-    return issue_invitation(ctx, organisation, person, (person.name, person.mail), was_registered=True)
+    address = check_email_address(ctx.text("mail")) if ctx.text("mail") else ""
+    return invite_member(
+        ctx, person, address, was_listed=True
+    )  # it gives up the closed accounts as it applies
 
 
 def _keep_without_invitation(ctx: Context, person: Member) -> Reply:
@@ -76,14 +73,3 @@ def _keep_without_invitation(ctx: Context, person: Member) -> Reply:
     ctx.propose(title, yes=ctx.l10n.words("No, still a member"))
     ctx.tx.accounts.give_up_closed(person.id)
     return ctx.show(title, ctx.button("My to-do list", "home"))
-
-
-def _replace_email_address(ctx: Context, person: Member, address: str) -> Member:
-    """Stores a new email address, and erases the old one with its sign-in links and bounces."""
-    ctx.tx.mailboxes.delete(person.id)
-    ctx.tx.people.override_profile(person.id, mail=address)
-    ctx.tx.codes.revoke("sign-in", lambda payload: payload["member"] == person.id)
-    # The person cannot open Plenary's web pages, so no messages go there until they sign in again.
-    close_browser_accounts(ctx.tx, person.id)
-    ctx.log("entry-corrected", Key.MEMBER.of(person.id), changed="mail")
-    return ctx.tx.people.member(person.id)

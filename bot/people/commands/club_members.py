@@ -2,23 +2,21 @@
 
 In a club they replace the usual commands with the same names (`for_people`), and ask for no organisation.
 Internally, each member has a one-person organisation of their own, which `find_or_add_personal_membership`
-returns. `enrol` confirms a person as a member.
+returns.
 """
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import suggest_example
 from bot.commands.registry import Router
 from bot.domain.people.organisations import UnlistedReason
-from bot.domain.people.people import Member, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.facts.directory import search_directory
 from bot.people.cards.directory import format_people_count, render_people
-from bot.people.commands.invitations import issue_invitation, read_name_and_address
+from bot.people.commands.invitations import invite_named_person
 from bot.people.commands.new_claim import make_claim
-from bot.people.enrolment import enrol, find_or_add_personal_membership
+from bot.people.enrolment import find_or_add_personal_membership
 from bot.requests import Reply
 from bot.votes.cards.channel_people import build_add_people_button
 
@@ -40,7 +38,7 @@ def ask_to_join(ctx: Context) -> Reply:
 @router.command(
     "invite",
     Action.ADMINISTER,
-    summary="Create an invitation code for someone",
+    summary="Invite someone",
     example="invite Ana Reyes ana@example.org",
     params=(Param("name", Takes.LINE, "Name, optionally followed by an email address"),),
     title="Invite a person",
@@ -48,53 +46,7 @@ def ask_to_join(ctx: Context) -> Reply:
     never_asks=True,
 )
 def invite_person(ctx: Context) -> Reply:
-    """Makes a person a member, and issues the code with which they sign in."""
-    members = ctx.tx.people.list_all_confirmed()
-    text = ctx.text("name").strip()
-    # A button gives a member's id instead of a name: “#12”.
-    selected = next((member for member in members if text == f"#{member.id}"), None)
-    if selected:
-        name = selected.name
-        email = selected.mail
-    else:
-        name, email = read_name_and_address(ctx, text)
-    if not name:
-        raise Refusal("Enter the name of the person you want to invite.", remedy=suggest_example(ctx))
-    email_line = ctx.l10n.paragraph(email) if email else None
-    ctx.propose(ctx.l10n.words("Invite {person}?", person=name), email_line, yes=ctx.l10n.words("Invite"))
-    ctx.tx.groups.lock(ctx.tx.groups.plenary.id)  # guards against a double press
-    existing = selected or _find_registered(ctx, name, email)
-    member = enrol(ctx.tx, existing or _add_person(ctx, name, email))
-    own_organisation = find_or_add_personal_membership(ctx.tx, member, unlisted=None)
-    return issue_invitation(ctx, own_organisation, member, (name, email), was_registered=existing is not None)
-
-
-def _find_registered(ctx: Context, name: str, email: str) -> Member | None:
-    """Returns the registered person with this email address or name, or None.
-
-    A name only matches a person who has no account yet, because different people can have the same name.
-    """
-    without_account = ctx.tx.people.list_without_account()
-    # If the member and the invitation both have an address, only the addresses decide.
-    by_name = (
-        member
-        for member in without_account
-        if fold_text(member.name) == fold_text(name) and not (email and member.mail)
-    )
-    by_address = ctx.tx.people.find_by_email(email) if email else ()
-    return next(iter(by_address), None) or next(by_name, None)
-
-
-def _add_person(ctx: Context, name: str, email: str) -> Member:
-    community = ctx.tx.community
-    member = ctx.tx.people.add(check_name(name), community.languages[0], community.zone)
-    # `override_profile` marks these fields as set by hand, so that a chat platform's profile does not
-    # overwrite them.
-    profile = {"name": member.name}
-    if email:
-        profile["mail"] = email
-    ctx.tx.people.override_profile(member.id, **profile)
-    return ctx.tx.people.member(member.id)
+    return invite_named_person(ctx, organisation=None)
 
 
 @router.command(

@@ -1,40 +1,41 @@
-"""The command `invite`, which issues an invitation code for a person in an organisation (RULES §2).
+"""The commands `invite` and `show-code`, which let a person into the community (RULES §2).
 
-Entering the code confirms the person as a member of that organisation. The *register* is the table of people
-(`tx.people`), which can include people who have no account yet. If the secretary gives an email address, the
-person is added to it at once.
+An invited person is a member at once, without an account. They get one with the link in the emailed
+invitation, or with a code that a secretary passes on. If they have one already, the invitation is only
+proposed to them.
 
-An account is *closed* if Slack or Teams has deactivated it. `issue_invitation` also serves the commands in
-`club_members.py` and `closed_accounts.py`.
+An account is *closed* if Slack or Teams has deactivated it. `invite_named_person` also serves a club's
+`invite` in `club_members.py`.
 """
 
-from collections.abc import Mapping
-from functools import partial
-from typing import Any
+from collections.abc import Sequence
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import ORGANISATION_PARAM, suggest_example
+from bot.commands.params import ORGANISATION_PARAM, PERSON_PARAM, suggest_example
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.people.codes import INVITATION_LIFETIME
 from bot.domain.people.mail import check_email_address, split_name_and_email
+from bot.domain.people.names import is_same_name
 from bot.domain.people.organisations import Organisation
-from bot.domain.people.people import Member
+from bot.domain.people.people import Member, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.typed_words import split_normalised
-from bot.facts.closed_accounts import can_still_sign_in, list_closed_accounts
-from bot.facts.people import find_account_owner, has_workspace
+from bot.facts.closed_accounts import can_still_sign_in, is_only_listed, list_closed_accounts
+from bot.facts.lookalikes import has_account, list_namesakes, list_pairs_of
+from bot.facts.people import has_workspace, name_own_organisation
+from bot.people import identity_rules
+from bot.people.cards.account_changes import SHOW_CODE_COMMAND, render_proposal_receipt
 from bot.people.cards.closed_accounts import build_address_form_args
+from bot.people.cards.lookalikes import render_pair, render_profile
 from bot.people.cards.unreachable import invite_next_button
-from bot.people.code_mails import send_invitation
-from bot.people.signing_in import is_only_listed, make_code
+from bot.people.enrolment import enrol
 from bot.people.unreachable import list_next_unreachable
 from bot.requests import Args, Reply
-from bot.views import Button, Code, Element, Strong, Text
+from bot.views import Button, Code, Element, Strong, Style, Text
 
 router = Router()
 
@@ -42,7 +43,7 @@ router = Router()
 @router.command(
     "invite",
     Action.ADMINISTER,
-    summary="Create an invitation code for someone from an organisation",
+    summary="Invite someone from an organisation",
     example="invite “Blue Ridge Relief” Ana Reyes ana@example.org",
     params=(ORGANISATION_PARAM, Param("name", Takes.LINE, "Name, optionally followed by an email address")),
     title="Invite a person",
@@ -50,74 +51,182 @@ router = Router()
     never_asks=True,
 )
 def invite(ctx: Context) -> Reply:
-    """Issues a code for one person, who may already be in the register."""
-    organisation = expect(ctx.organisation())
-    name, email = _read_invitee(ctx, organisation)
+    return invite_named_person(ctx, expect(ctx.organisation()))
+
+
+def invite_named_person(ctx: Context, organisation: Organisation | None) -> Reply:
+    """Invites the person in the argument `name`, and adds them if they are new. A club passes None."""
+    ctx.tx.groups.lock(ctx.tx.groups.plenary.id)  # guards against a double press
+    text = ctx.text("name").strip()
+    # A button gives a member's id instead of a name: “#12”.
+    colleagues = (
+        ctx.tx.people.list_confirmed(organisation.id) if organisation else ctx.tx.people.list_all_confirmed()
+    )
+    person = next((member for member in colleagues if text == f"#{member.id}"), None)
+    name, email = (person.name, person.mail) if person else _read_name_and_address(ctx, text)
     if not name:
         raise Refusal("Enter the name of the person you want to invite.", remedy=suggest_example(ctx))
+    details = " · ".join(filter(None, (organisation.name if organisation else "", email)))
     ctx.propose(
         ctx.l10n.words("Invite {person}?", person=name),
-        ctx.l10n.paragraph(" · ".join(filter(None, (organisation.name, email)))),
+        ctx.l10n.paragraph(details) if details else None,
         yes=ctx.l10n.words("Invite"),
     )
-    ctx.tx.organisations.lock(organisation.id)  # guards against a double press
-    confirmed = _find_confirmed(ctx, organisation, name, email)
-    existing = confirmed or _readmit_former_member(ctx, organisation, email)
-    member = existing
-    if member is None and email:
-        member = _add_to_register(ctx, organisation, name, email)
-    return issue_invitation(ctx, organisation, member, (name, email), was_registered=existing is not None)
+    if person is None:
+        lookalikes = _list_lookalikes(ctx, colleagues, name, email)
+        person = _choose_invitee(ctx, lookalikes, name, email)
+    if person:
+        return invite_member(ctx, person, email, was_listed=True)
+    person = _add_person(ctx, organisation, name, email)
+    for pair in list_pairs_of(ctx.tx, person):
+        if pair.newcomer.id == person.id:  # the secretary has just said that they differ
+            person = identity_rules.declare_different(ctx.tx, pair, ctx.member.id)
+    return invite_member(ctx, person, email, was_listed=False)
 
 
-def issue_invitation(
-    ctx: Context,
-    organisation: Organisation,
-    member: Member | None,
-    name_and_email: tuple[str, str],
-    *,
-    was_registered: bool,
-) -> Reply:
-    """Issues a code, revokes the person's earlier one, and emails an invitation if that is possible.
+def _list_lookalikes(ctx: Context, colleagues: Sequence[Member], name: str, email: str) -> list[Member]:
+    """Returns the colleagues with this address, and then those with this name.
 
-    `member` is the person's entry in the register, or None if they have none. `name_and_email` may have an
-    empty address. `was_registered` says that the entry existed before this command.
+    It refuses if somebody in another organisation has the address.
     """
-    name, email = name_and_email
-    ctx.has_secret_reply = True  # the reply contains the code, so it must not be stored
-    code = make_code()
-    payload = {
-        "organisation": organisation.id,
-        "name": name,
-        "mail": email,
-        "member": member.id if member else None,
-    }
-    had_code = ctx.tx.codes.revoke("invitation", partial(_is_same_person, payload))
-    ctx.tx.codes.issue(code, "invitation", payload, ctx.now + INVITATION_LIFETIME)
-    if member:
-        # An invitation means that the person stays a member without any accounts that were closed.
-        ctx.tx.accounts.give_up_closed(member.id)
-    ctx.log("invited", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
-    email_lines: list[Element] = []
-    if member and email and ctx.can_send_email:
-        email_lines = _email_invitation(ctx, member.id, email)
-    invited_id = member.id if member else 0
+    holders = (
+        [m for m in ctx.tx.people.find_by_email(email) if m.organisation_id is not None] if email else []
+    )
+    for holder in holders:
+        if holder not in colleagues:
+            refusal = Refusal(
+                "{person} already belongs to {organisation}. "
+                "A person can only belong to one organisation at a time.",
+                person=holder.name,
+                organisation=name_own_organisation(ctx.tx, holder, ctx.l10n),
+                remedy=(
+                    "If this person has left their current organisation, select “Mark as having left” first."
+                ),
+            )
+            raise refusal.offer("Mark as having left", "left", f"#{holder.id}")
+    namesakes = [member for member in list_namesakes(ctx.tx, name) if member in colleagues]
+    return [*holders, *(member for member in namesakes if member not in holders)]
+
+
+def _choose_invitee(ctx: Context, lookalikes: Sequence[Member], name: str, email: str) -> Member | None:
+    """Returns the member who is meant, or None for a new person. In doubt it asks the secretary."""
+    if not lookalikes:
+        return None
+    for member in lookalikes:
+        has_this_name = (
+            is_same_name(member.name, name) or fold_text(name) == fold_text(email) or not member.has_name
+        )
+        has_this_address = bool(email) and fold_text(member.mail) == fold_text(email)
+        is_only_candidate = (
+            len(lookalikes) == 1 and not (email and member.mail) and not has_account(ctx.tx, member)
+        )
+        if has_this_name and (has_this_address or is_only_candidate):
+            return member
+    ctx.confirm(
+        ctx.l10n.words("Is this the same person?"),
+        ctx.l10n.text(
+            "You are inviting {person}. This member has the same name or email address:",
+            person=Strong(" · ".join(filter(None, (name, email)))),
+        ),
+        render_profile(ctx.tx, lookalikes[0], ctx.l10n),
+        yes=ctx.l10n.words("Same person"),
+        variant=ctx.l10n.words("Not the same person"),
+        erases=True,
+    )
+    return None if ctx.has_chosen_variant else lookalikes[0]
+
+
+def _add_person(ctx: Context, organisation: Organisation | None, name: str, email: str) -> Member:
+    tx = ctx.tx
+    member = tx.people.add(check_name(name), tx.community.languages[0], tx.community.zone)
+    # These fields count as set by hand, so that a chat platform's profile does not overwrite them.
+    tx.people.override_profile(member.id, name=member.name, **({"mail": email} if email else {}))
+    if organisation is None:
+        return enrol(tx, tx.people.member(member.id))
+    tx.people.set(member.id, organisation_id=organisation.id)
+    return tx.people.member(member.id)
+
+
+def invite_member(ctx: Context, person: Member, email: str, *, was_listed: bool) -> Reply:
+    """Emails an invitation, shows its code if there is no email server, or proposes it to the person."""
+    tx, l10n = ctx.tx, ctx.l10n
+    proposal = identity_rules.propose_invitation(
+        tx, person, email, ctx.member, can_send_email=ctx.can_send_email
+    )
+    if proposal:
+        receipt = render_proposal_receipt(tx, [proposal], l10n)
+        return ctx.show(receipt.title, *receipt.body, _other_address_button(ctx, person))
+    person = tx.people.member(person.id)
+    organisation_id = expect(person.organisation_id)
+    ctx.log("invited", Key.ORGANISATION.of(organisation_id), organisation=organisation_id)
+    lines: list[Element | Button | None]
+    if not ctx.can_send_email:
+        lines = _render_code(ctx, person)
+    elif person.mail and is_only_listed(tx, person):
+        lines = [l10n.text("The invitation is being sent to {address}.", address=person.mail)]
+    else:
+        lines = [l10n.text("{name} needs a code, which you pass on yourself.", name=Strong(person.name))]
+    # An account that has waited, or a former member, may be the same person.
+    pairs = [pair for pair in list_pairs_of(tx, person) if not pair.newcomer.is_in_community]
     return ctx.done(
         "Invitation",
-        *email_lines,
-        ctx.l10n.text("Share this code privately with {name}: {code}", name=Strong(name), code=Code(code)),
-        ctx.l10n.text("The previous code no longer works.") if had_code else None,
-        _explain_code(ctx),
-        ctx.muted("{name} is already on the list and will keep all their roles.", name=member.name)
-        if member and was_registered
+        *lines,
+        ctx.muted("{name} is already on the list and will keep all their roles.", name=person.name)
+        if was_listed
         else None,
+        *(
+            [l10n.text("Is this the same person?", Style.HEADING), *render_pair(tx, pairs[0], l10n)]
+            if pairs
+            else ()
+        ),
+        ctx.button("Show code", SHOW_CODE_COMMAND, f"#{person.id}") if ctx.can_send_email else None,
+        # Offers to invite the next delegate or office holder who has not joined yet, in order of their ids.
+        invite_next_button(tx, list_next_unreachable(tx, after_id=person.id), l10n),
+    )
+
+
+def _require_invited(ctx: Context) -> None:
+    person = ctx.person()
+    if person.organisation_id is None or not identity_rules.may_show_code(ctx.tx, person):
+        raise Refusal("No invitation is waiting for {person}.", person=person.name).offer(
+            "Invite a person", "invite"
+        )
+
+
+@router.command(
+    SHOW_CODE_COMMAND,
+    Action.ADMINISTER,
+    summary="Show the invitation code of someone who has no account yet",
+    example="show-code ana@example.org",
+    params=(PERSON_PARAM,),
+    title="Show code",
+    submit="Show code",
+    requires=_require_invited,
+    hidden=True,
+)
+def show_code(ctx: Context) -> Reply:
+    person = ctx.person()
+    ctx.propose(ctx.l10n.words("Invite {person}?", person=person.name), yes=ctx.l10n.words("Show code"))
+    return ctx.done("Invitation", *_render_code(ctx, person))
+
+
+def _render_code(ctx: Context, person: Member) -> list[Element | Button | None]:
+    """Issues a code, which replaces the person's earlier one, and renders it with instructions."""
+    ctx.has_secret_reply = True  # the reply contains the code, so it must not be stored
+    code, had_code = identity_rules.issue_code(ctx.tx, person, ctx.member)
+    l10n = ctx.l10n
+    return [
+        l10n.text("Share this code privately with {name}: {code}", name=Strong(person.name), code=Code(code)),
+        l10n.text("The previous code no longer works.") if had_code else None,
+        _explain_code(ctx),
         ctx.muted(
             "The code adds the person to {organisation}. It works only once and expires in 7 days.",
-            organisation=organisation.name,
+            organisation=name_own_organisation(ctx.tx, person, l10n),
         ),
-        _other_address_button(ctx, member),
-        # Offers to invite the next delegate or office holder who has not joined yet, in order of their ids.
-        invite_next_button(ctx.tx, list_next_unreachable(ctx.tx, after_id=invited_id), ctx.l10n),
-    )
+        ctx.muted(
+            "Because you have seen it, it gives no vote in secret votes that are open when it is used."
+        ),
+    ]
 
 
 def _explain_code(ctx: Context) -> Text:
@@ -130,14 +239,13 @@ def _explain_code(ctx: Context) -> Text:
     )
 
 
-def _other_address_button(ctx: Context, person: Member | None) -> Button | None:
+def _other_address_button(ctx: Context, person: Member) -> Button | None:
     """Returns the button to use another email address, for a person whom a closed account has locked out.
 
     A mailbox is often closed together with the account.
     """
     if (
         ctx.can_send_email
-        and person
         and list_closed_accounts(ctx.tx, person.id)
         and not can_still_sign_in(ctx.tx, person.id)
     ):
@@ -147,45 +255,7 @@ def _other_address_button(ctx: Context, person: Member | None) -> Button | None:
     return None
 
 
-def _email_invitation(ctx: Context, member_id: int, address: str) -> list[Element]:
-    """Emails an invitation to a person who has no account yet, and returns the reply's line about it.
-
-    A person who already has an account gets no email, because they can only add another account by entering
-    the code.
-    """
-    member = ctx.tx.people.member(member_id)
-    if not is_only_listed(ctx.tx, member):
-        return []
-    if not member.mail:
-        ctx.tx.people.override_profile(member.id, mail=address)
-    send_invitation(ctx.tx, member.id, ctx.member.id)
-    return [ctx.l10n.text("The invitation is being sent to {address}.", address=member.mail or address)]
-
-
-def _is_same_person(first: Mapping[str, Any], second: Mapping[str, Any]) -> bool:
-    """Whether the payloads of two invitations are for the same person.
-
-    Unless both have a member's id, it compares the organisation and the name.
-    """
-    if first.get("member") is not None and second.get("member") is not None:
-        return bool(first["member"] == second["member"])
-    has_same_name = fold_text(first["name"]) == fold_text(second["name"])
-    return first["organisation"] == second["organisation"] and has_same_name
-
-
-def _read_invitee(ctx: Context, organisation: Organisation) -> tuple[str, str]:
-    """Returns the name and email address of the invited person.
-
-    A button gives a member's id instead: “#12”.
-    """
-    text = ctx.text("name").strip()
-    for member in ctx.tx.people.list_confirmed(organisation.id):
-        if text == f"#{member.id}":
-            return member.name, member.mail
-    return read_name_and_address(ctx, text)
-
-
-def read_name_and_address(ctx: Context, text: str) -> tuple[str, str]:
+def _read_name_and_address(ctx: Context, text: str) -> tuple[str, str]:
     """Splits “Ana Reyes ana@example.org” into a name and an email address, which may be empty.
 
     It refuses a malformed address, and words on both sides of the address.
@@ -200,62 +270,3 @@ def read_name_and_address(ctx: Context, text: str) -> tuple[str, str]:
         )
     unquoted_name = " ".join(Args.from_text(name).tokens)
     return unquoted_name, email
-
-
-def _add_to_register(ctx: Context, organisation: Organisation, name: str, email: str) -> Member:
-    """Adds a person to the register. Their email address identifies them wherever they write from."""
-    member = ctx.tx.people.add(name, ctx.tx.community.languages[0], ctx.tx.community.zone)
-    ctx.tx.people.set(member.id, organisation_id=organisation.id)
-    # Mark both as set by hand, so that a chat platform's profile does not overwrite them.
-    ctx.tx.people.override_profile(member.id, name=name, mail=email)
-    return member
-
-
-def _find_confirmed(ctx: Context, organisation: Organisation, name: str, email: str) -> Member | None:
-    """Returns the invited person if they belong to the organisation. It matches by address, and then by name.
-
-    The code is handed to the person privately, so it proves more than an email address does. It may therefore
-    add another account to an existing member.
-    """
-    people = ctx.tx.people.list_confirmed(organisation.id)
-    by_address = (member for member in people if email and fold_text(member.mail) == fold_text(email))
-    # If the member and the invitation both have an address, only the addresses decide.
-    by_name = (
-        member
-        for member in people
-        if fold_text(member.name) == fold_text(name) and not (email and member.mail)
-    )
-    return next(by_address, None) or next(by_name, None)
-
-
-def _readmit_former_member(ctx: Context, organisation: Organisation, email: str) -> Member | None:
-    """Returns a person with this address who belongs to no organisation, such as a delegate who has left.
-
-    - A person without any account is put into `organisation` at once. Others join it when they enter the
-      code.
-    - A person with an account in another organisation's workspace is skipped, because the address of such an
-      account proves nothing.
-    - It refuses if the person belongs to another organisation.
-    """
-    if not email:
-        return None
-    for member in ctx.tx.people.find_by_email(email):
-        if member.organisation_id is not None:
-            refusal = Refusal(
-                "{person} already belongs to {organisation}. "
-                "A person can only belong to one organisation at a time.",
-                person=member.name,
-                organisation=ctx.tx.organisations.get(member.organisation_id).name,
-                remedy=(
-                    "If this person has left their current organisation, select “Mark as having left” first."
-                ),
-            )
-            raise refusal.offer("Mark as having left", "left", f"#{member.id}")
-        accounts = ctx.tx.accounts.of_member(member.id)
-        if not accounts:  # nobody can act as them before the code is used
-            ctx.tx.people.set(member.id, organisation_id=organisation.id)
-        workspace_owner_ids = {find_account_owner(ctx.tx, account) for account in accounts}
-        other_owner_ids = workspace_owner_ids - {None, organisation.id}  # None means that no owner is known
-        if not other_owner_ids:
-            return member
-    return None

@@ -19,6 +19,7 @@ from bot.domain.keys import Key
 from bot.domain.people.organisations import (
     GUEST_HINT,
     HINT_SEPARATOR,
+    Claim,
     Organisation,
     UnlistedReason,
     check_organisation_name,
@@ -27,10 +28,13 @@ from bot.domain.people.people import Platform
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
+from bot.facts.lookalikes import list_pairs_of
 from bot.facts.people import find_claim, find_tenant, list_confirmers
 from bot.groups.cards.joining import render_pending_claim
+from bot.groups.cards.lookalikes import ask_lookalike
 from bot.people.cards.claims import ClaimMade
 from bot.people.claims import end_claim
+from bot.people.identity_rules import ask_secretariat
 from bot.requests import Reply
 from bot.views import Card
 
@@ -101,14 +105,22 @@ def make_claim(ctx: Context, organisation: Organisation) -> Card:
     """
     earlier_claim = find_claim(ctx.tx, ctx.member)
     if earlier_claim and earlier_claim.organisation_id == organisation.id:
-        return render_pending_claim(ctx.tx, earlier_claim, ctx.l10n, is_admitted=ctx.actor.admitted)
+        return _render_pending(ctx, earlier_claim)
     claim = ctx.tx.claims.add(ctx.member.id, organisation.id, _collect_hints(ctx))
     if earlier_claim:
         end_claim(ctx.tx, earlier_claim)
     confirmer_ids = (confirmer.id for confirmer in list_confirmers(ctx.tx, organisation.id))
     ClaimMade(claim.id, ctx.member.id).send(ctx.tx, confirmer_ids, key=Key.CLAIM.of(claim.id))
     ctx.log("claim-made", Key.MEMBER.of(ctx.member.id), organisation=organisation.id)
-    return render_pending_claim(ctx.tx, claim, ctx.l10n, is_admitted=ctx.actor.admitted)
+    ask_secretariat(ctx.tx, list_pairs_of(ctx.tx, ctx.member))
+    return _render_pending(ctx, claim)
+
+
+def _render_pending(ctx: Context, claim: Claim) -> Card:
+    """Renders the pending claim, and the question for a sender who looks like a member."""
+    card = render_pending_claim(ctx.tx, claim, ctx.l10n, is_admitted=ctx.actor.admitted)
+    question = ask_lookalike(ctx.tx, ctx.member, ctx.l10n) if ctx.actor.admitted else None
+    return ctx.l10n.card(card.title, *card.body, *question) if question else card
 
 
 def _resolve_typed_organisation(ctx: Context) -> Organisation:

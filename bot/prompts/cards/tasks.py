@@ -33,16 +33,16 @@ from bot.facts import votes as facts
 from bot.facts.client_secrets import list_expiring_secrets
 from bot.facts.closed_accounts import list_possible_leavers
 from bot.facts.groups import list_outdated_groups, list_vacant_roles
+from bot.facts.lookalikes import list_pairs
 from bot.facts.meetings import read_meeting
 from bot.facts.page_parts import render_or_default
 from bot.facts.people import describe_member
 from bot.facts.routine import waits_for_certifier
-from bot.facts.second_accounts import list_undecided_accounts
 from bot.facts.tasks import Task, join_names
 from bot.facts.to_do import has_owner
 from bot.facts.versions import find_newer_version
 from bot.meetings.cards.tasks import list_meeting_tasks
-from bot.people.cards import claims, closed_accounts, second_accounts, unreachable, workspaces
+from bot.people.cards import claims, closed_accounts, lookalikes, unreachable, workspaces
 from bot.people.unreachable import list_unreachable
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -79,7 +79,7 @@ def list_secretariat_tasks(tx: Transaction, l10n: Localizer, *, can_send_email: 
         lambda: _list_votes_without_quorum(tx, open_votes, l10n),
         lambda: _list_paused_votes(tx, l10n),
         lambda: _list_admissions(tx, l10n),
-        lambda: _list_second_accounts(tx, l10n, can_send_email=can_send_email),
+        lambda: _list_lookalikes(tx, l10n),
         lambda: _list_closed_accounts(tx, l10n, can_send_email=can_send_email),
         lambda: _list_broken_connections(tx, l10n),
         lambda: _list_expiring_secrets(tx, l10n),
@@ -194,19 +194,16 @@ def _list_admissions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         yield Task(TaskKind.ADMISSION, tenant_title, buttons=(admit, view_button))
 
 
-def _list_second_accounts(tx: Transaction, l10n: Localizer, *, can_send_email: bool) -> Iterator[Task]:
-    """Yields a task for Teams accounts that share a member's email address and may need to be linked."""
-    sharing = tx.people.list_sharing_email()
-    pairs = [pair for member in sharing for pair in list_undecided_accounts(tx, member, mails=can_send_email)]
-    if pairs:
+def _list_lookalikes(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Yields a task for the pairs of profiles that may be one person. Those with two votes come first."""
+    if pairs := sorted(list_pairs(tx), key=lambda pair: not pair.newcomer.is_in_community):
         title = l10n.count_words(
-            "{count} Teams account needs to be linked", "{count} Teams accounts need to be linked", len(pairs)
+            "{count} person may have two profiles", "{count} people may have two profiles", len(pairs)
         )
         shown = pairs[:MAX_REQUESTS_SHOWN]
-        entries = [part for pair in shown for part in second_accounts.render_question(tx, pair, l10n)]
+        entries = [part for pair in shown for part in lookalikes.render_pair(tx, pair, l10n)]
         more = (*entries, *l10n.count_more(len(pairs) - len(shown)))
-        advice = second_accounts.render_verification_advice(l10n)
-        yield Task(TaskKind.ADMISSION, title, advice.spans, more=more)
+        yield Task(TaskKind.ADMISSION, title, lookalikes.explain_pairs(l10n).spans, more=more)
 
 
 def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, can_send_email: bool) -> Iterator[Task]:

@@ -15,7 +15,6 @@ from bot.commands.registry import Registry
 from bot.groups.reading import read_reply_to_notice, read_schedule_line
 from bot.home.reading.labels import read_button_label
 from bot.meetings.reading import read_new_date
-from bot.people.account_codes import find_typed_code
 from bot.people.start_codes import START_COMMAND_PATTERN
 from bot.reading.commands import read_command
 from bot.reading.forms import read_unknown_flag
@@ -50,9 +49,6 @@ _CODE_PATTERNS = {
 
 def read_line(text: str, ctx: Context, registry: Registry) -> ParseResult:
     """Returns the command that a typed message means, or the reply to give instead."""
-    # A code for linking accounts is looked for first, because any other parser might store it as a text.
-    if code := find_typed_code(ctx.tx, ctx.identity, text):
-        return Intent("link", Args.from_button(code), is_certain=True)
     if update := read_plain_update(text, Fitter(ctx, registry)):  # “update training: We met”
         return update
     message = prepare_message(text, ctx, registry)

@@ -4,15 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.domain.people.people import (
-    Likeness,
-    Member,
-    are_namesakes,
-    check_name,
-    compare_members,
-    find_profile_changes,
-    merge_profiles,
-)
+from bot.domain.people.people import Member, check_name, find_profile_changes, merge_profiles
 from bot.domain.refusal import Refusal
 
 ANA = Member(1, "ana", "en", "Europe/Rome", mail="ana@old.example")
@@ -46,31 +38,6 @@ def test_merging_two_profiles_prefers_explicit_values_to_guessed_ones() -> None:
         "name": "Ana Reyes",
         "mail": "a@x.test",
     }
-
-
-@pytest.mark.parametrize(
-    ("own", "theirs", "has_account", "said_by", "expected"),
-    [
-        (None, 1, False, None, Likeness.SAME),
-        (1, 1, False, 1, Likeness.SAME),
-        (None, 1, True, None, Likeness.DOUBTFUL),
-        (None, 1, False, 2, Likeness.DOUBTFUL),
-        (2, 1, False, None, Likeness.OTHER),
-        (None, None, False, None, Likeness.OTHER),
-    ],
-)
-def test_an_email_match_is_certain_only_for_a_listed_person_without_an_account(
-    own: int | None, theirs: int | None, has_account: bool, said_by: int | None, expected: Likeness
-) -> None:
-    one, listed = replace(ANA, organisation_id=own), Member(2, "Ana", "en", "UTC", theirs)
-
-    assert compare_members(one, listed, has_account=has_account, workspace_owner_id=said_by) is expected
-
-
-def test_two_addresses_tell_people_of_one_name_apart() -> None:
-    assert are_namesakes(ANA, Member(2, "ANA", "en", "UTC"))
-    assert not are_namesakes(ANA, Member(2, "Ana", "en", "UTC", mail="ana@other.example"))
-    assert not are_namesakes(ANA, Member(2, "Anna", "en", "UTC"))
 
 
 def test_a_name_is_kept_on_one_line() -> None:

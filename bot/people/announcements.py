@@ -1,0 +1,54 @@
+"""Tells each of a member's old accounts, and their old address, about a new account or address.
+
+Other messages go to the account that was used last. That could be the new one, whose owner may be somebody
+else. So call these functions before the change.
+"""
+
+from collections.abc import Iterable
+
+from bot.domain.keys import join_key
+from bot.domain.people.account_changes import ANSWER_PERIOD
+from bot.domain.people.people import Identity, Member
+from bot.domain.spelling import hash_text
+from bot.people.cards.announcements import AccountsJoined, ProfileChanged, ProfileChangedMail
+from bot.ports import Transaction
+
+
+def announce_account(
+    tx: Transaction, member: Member, newcomer: Member, agreed_from: Identity | None = None
+) -> None:
+    """Announces that the accounts of `newcomer` become the member's."""
+    for account in _list_open(tx.accounts.of_member(newcomer.id)):
+        _announce(tx, member, account.id, join_key("account", account.id, tx.now), agreed_from)
+
+
+def announce_address(tx: Transaction, member: Member, address: str, agreed_from: Identity | None) -> None:
+    _announce(tx, member, None, join_key("address", hash_text(address)[:8], tx.now), agreed_from)
+
+
+def welcome_accounts(tx: Transaction, member: Member, accounts: Iterable[Identity]) -> None:
+    """Tells the accounts that have waited that they are linked now."""
+    for account in _list_open(accounts):
+        key = join_key(AccountsJoined.name, account.id, tx.now)
+        AccountsJoined(member.id, account.id).send(tx, [member.id], key=key)
+
+
+def _announce(
+    tx: Transaction, member: Member, added_account_id: int | None, key: str, agreed_from: Identity | None
+) -> None:
+    """Sends the announcement everywhere, except to the chat in which the member has just agreed."""
+    accounts = _list_open(tx.accounts.of_member(member.id))
+    address = tx.mailboxes.get(member.id).address
+    chats = [account for account in accounts if account.is_in_chat]
+    # A browser only shows it to somebody whom nothing else reaches.
+    for account in chats if chats or address else accounts[:1]:
+        if agreed_from is None or account.id != agreed_from.id:
+            message = ProfileChanged(member.id, account.id, added_account_id)
+            message.send(tx, [member.id], key=join_key(key, "to", account.id))
+    if address:
+        mail = ProfileChangedMail(member.id, added_account_id, address)
+        mail.send(tx, [member.id], key=join_key(key, "mail"), deadline=tx.now + ANSWER_PERIOD)
+
+
+def _list_open(accounts: Iterable[Identity]) -> list[Identity]:
+    return [account for account in accounts if not account.is_closed]
