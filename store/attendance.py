@@ -8,11 +8,12 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Select, bindparam, delete, select
+from sqlalchemy import Column, Select, bindparam, delete, exists, select
 
 from bot.domain.meetings.attendance import Mark, Presence
 from store.schema.meetings import marks, sessions
 from store.statements.queries import read_row
+from store.statements.sql import Sql
 from store.statements.subject import Subject
 
 
@@ -57,6 +58,29 @@ class Attendance(Subject):
         """Returns the marks of one organisation in a meeting, oldest first."""
         rows = self._sql.rows(_select_marks_of_organisation, meeting=meeting_id, organisation=organisation_id)
         return [read_row(Mark, row) for row in rows]
+
+
+def keep_presences(sql: Sql, column: Column[Any], one_id: int, other_id: int) -> None:
+    """Keeps a person present at each session that one of their two profiles attended. Call it before a merge.
+
+    A secretary who sees somebody twice marks one of the two as absent, and after the merge that mark would
+    override the other. It is changed in place, because a new mark would count as a correction of the minutes.
+    `column` is the column of `marks` that has the two ids.
+    """
+    later = marks.alias("later")
+    is_overridden = exists().where(
+        later.c.session_id == marks.c.session_id,
+        later.c.organisation_id == marks.c.organisation_id,
+        later.c.id > marks.c.id,
+        (later.c[column.name] == column)
+        | (later.c.member_id.is_(None) & (later.c.presence == Presence.ABSENT)),
+    )
+    last_marks = select(marks).where(column.in_((one_id, other_id)), ~is_overridden).order_by(marks.c.id)
+    first_by_session: dict[int, Any] = {}
+    for mark in sql.execute(last_marks).all():
+        first = first_by_session.setdefault(mark.session_id, mark)
+        if mark.presence is Presence.ABSENT and first.presence is not Presence.ABSENT:
+            sql.update(marks, mark.id, presence=first.presence, has_left=first.has_left)
 
 
 def _select_marks() -> Select[Any]:

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, Table, case, delete, exists, literal, select
+from sqlalchemy import ColumnElement, Select, Table, case, delete, exists, literal, select, update
 
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.meeting_progress import MAX_OVERRUN
@@ -57,6 +57,17 @@ class MeetingDays(Subject):
     def find_quorum(self, meeting_id: int) -> MeetingQuorum | None:
         row = self._sql.execute(select(day_quorums).filter_by(meeting_id=meeting_id)).first()
         return MeetingQuorum(read_quorum(row.quorum), frozenset(row.non_voters)) if row else None
+
+    def merge_non_voters(self, duplicate_id: int, survivor_id: int) -> None:
+        """Lets a personal membership count for each past quorum for which it or its duplicate counted."""
+        both_ids = {duplicate_id, survivor_id}
+        for row in self._sql.execute(select(day_quorums)).all():
+            if both_ids.isdisjoint(row.non_voters):
+                continue
+            voter_ids = both_ids.intersection(self.list_organisations(row.meeting_id)) - {*row.non_voters}
+            non_voters = {*row.non_voters} - both_ids | (set() if voter_ids else {survivor_id})
+            quorum = update(day_quorums).filter_by(meeting_id=row.meeting_id)
+            self._sql.execute(quorum.values(non_voters=sorted(non_voters)))
 
     def delete_quorum(self, meeting_id: int) -> None:
         self._sql.execute(delete(day_quorums).filter_by(meeting_id=meeting_id))

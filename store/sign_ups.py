@@ -26,6 +26,7 @@ from bot.domain.meetings.meetings import Attendance, Meeting, Registration
 from store.schema.meetings import registrations, sign_ups
 from store.schema.people import members
 from store.statements.queries import read_row
+from store.statements.sql import Sql
 from store.statements.subject import Subject, cached_read
 
 
@@ -58,6 +59,16 @@ class SignUps(Subject):
         self._sql.run_prepared(_delete_answer, meeting=meeting_id, member=member_id)
         answer = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
         self._sql.insert(sign_ups, **asdict(answer))
+
+    def keep_as_answer(self, registration: Registration) -> None:
+        """Stores a registration as the answer of the member who made it, unless they have an answer."""
+        answers = select(sign_ups).filter_by(
+            meeting_id=registration.meeting_id,
+            organisation_id=registration.organisation_id,
+            member_id=registration.member_id,
+        )
+        if not self._has(answers):
+            self._sql.insert(sign_ups, **asdict(registration))
 
     def set_answer_from_attendance(
         self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int
@@ -126,8 +137,30 @@ class SignUps(Subject):
             )
         # A member's last row wins: a personal answer beats a registration, and a later answer beats an
         # earlier one.
-        rows = sorted(rows, key=lambda row: (row.is_own, row.at, row.is_from_mark))
+        rows = sorted(rows, key=lambda row: (row.is_own, row.at, row.is_from_mark, row.id))
         return {row.member_id: row.attendance for row in rows}
+
+
+def delete_older_registrations(sql: Sql, one_id: int, other_id: int) -> None:
+    """Deletes the older registration for each meeting for which both personal memberships have one.
+
+    A repeated answer leaves the registration as it is, so the time of the person's last answer counts too.
+    """
+    organisation_ids = (one_id, other_id)
+    answers = sql.execute(select(sign_ups).where(sign_ups.c.organisation_id.in_(organisation_ids))).all()
+    rows = sql.execute(
+        select(registrations).where(registrations.c.organisation_id.in_(organisation_ids))
+    ).all()
+    # The id orders answers of the same time.
+    latest = {(row.meeting_id, row.organisation_id): (row.at, 0) for row in rows}
+    for answer in answers:
+        key = (answer.meeting_id, answer.organisation_id)
+        if key in latest:
+            latest[key] = max(latest[key], (answer.at, answer.id))
+    for meeting_id in {row.meeting_id for row in rows}:
+        if (meeting_id, one_id) in latest and (meeting_id, other_id) in latest:
+            older_id = one_id if latest[meeting_id, one_id] <= latest[meeting_id, other_id] else other_id
+            sql.execute(delete(registrations).filter_by(meeting_id=meeting_id, organisation_id=older_id))
 
 
 def _select_registration() -> Select[Any]:
@@ -151,6 +184,7 @@ def _select_answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:
                 table.c.at,
                 literal(table is sign_ups).label("is_own"),
                 table.c.get("is_from_mark", literal(0)).label("is_from_mark"),  # only `sign_ups` has it
+                table.c.get("id", literal(0)).label("id"),
             )
             .join(members, members.c.id == table.c.member_id)
             .where(table.c.meeting_id == bindparam("meeting"), *conditions)

@@ -13,6 +13,7 @@ the community file, and its `window` is the usual duration.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain.meetings.attendance import (
@@ -28,7 +29,7 @@ from bot.domain.meetings.attendance import (
 )
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
-from bot.domain.people.delegations import read_unit_id
+from bot.domain.people.delegations import organisation_unit, read_unit_id
 from bot.domain.profiles import Body, Kind, Profile, Secrecy
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts.meetings import find_current_meeting, list_votes_held
@@ -129,7 +130,7 @@ def list_leavers_before_vote(tx: Transaction, meeting: Meeting, vote: Vote) -> f
     if not any(mark.has_left for mark in stored_marks):
         return frozenset()
     marks = [mark for mark in _add_voter_marks(tx, meeting, stored_marks) if mark.at <= closed_at]
-    ballots = tx.ballots.list_including_superseded(vote.id) if vote.rule.secrecy is Secrecy.OPEN else ()
+    ballots = _list_ballots(tx, vote) if vote.rule.secrecy is Secrecy.OPEN else ()
     return list_departed(marks) - {read_unit_id(ballot.unit) for ballot in ballots}
 
 
@@ -183,11 +184,24 @@ def list_ballots_during_sessions(tx: Transaction, meeting: Meeting) -> Iterator[
     sessions = tx.sessions.of_meeting(meeting.id)
     open_ballot_votes = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
     for vote in open_ballot_votes:
-        for ballot in tx.ballots.list_including_superseded(vote.id):
+        for ballot in _list_ballots(tx, vote):
             session = next((one for one in sessions if one.is_open_for_check_in(ballot.cast_at)), None)
             is_for_organisation = ballot.unit.startswith("o")  # and not for a seat or a person
             if session and is_for_organisation and not ballot.is_recorded:
                 yield session, ballot
+
+
+def _list_ballots(tx: Transaction, vote: Vote) -> list[Ballot]:
+    """Returns a vote's ballots, including changed ones.
+
+    A ballot keeps its unit when two profiles of a club's member are merged. Here it gets the remaining one.
+    """
+    merged = tx.organisations.map_merged()
+    units = {organisation_unit(old_id): organisation_unit(new_id) for old_id, new_id in merged.items()}
+    return [
+        replace(ballot, unit=units[ballot.unit]) if ballot.unit in units else ballot
+        for ballot in tx.ballots.list_including_superseded(vote.id)
+    ]
 
 
 def list_meeting_voters(tx: Transaction, meeting: Meeting) -> frozenset[int]:

@@ -36,7 +36,7 @@ def store_answer(
     # Earlier releases stored only registrations, so `answers` also counts a registration as its author's
     # answer. The registration may be replaced below, so that answer is first stored on its own.
     if registration and registration.member_id in answers:
-        store.set_answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
+        store.keep_as_answer(registration)
     store.set_answer(meeting.id, organisation.id, attendance, person.id)
     answers[person.id] = attendance
     # The organisation's answer is the best of its people's: in person, then online, then no.

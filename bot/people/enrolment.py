@@ -71,20 +71,20 @@ def block_automatic_enrolment(tx: Transaction, member: Member) -> None:
 
 
 def merge_personal_memberships(tx: Transaction, duplicate: Member, survivor: Member) -> None:
-    """Ends the duplicate membership of somebody who has joined twice.
+    """Leaves one membership to somebody who has joined twice, with everything that they did under either.
 
-    Its groups and its sign-ups for upcoming meetings move to the membership of `survivor`.
+    That is the membership of `survivor`, unless only `duplicate` is still a member.
     """
-    if duplicate.organisation_id is None or survivor.organisation_id is None:
+    ended = tx.organisations.find_personal(duplicate.id)
+    kept = tx.organisations.find_personal(survivor.id)
+    # A request to become a member has no history, and is deleted with its claim.
+    if ended is None or kept is None or UnlistedReason.NAMED in (ended.unlisted, kept.unlisted):
         return
-    for meeting in tx.meetings.upcoming():
-        registration = tx.sign_ups.registration(meeting.id, duplicate.organisation_id)
-        if registration and not tx.sign_ups.registration(meeting.id, survivor.organisation_id):
-            tx.sign_ups.register(meeting.id, survivor.organisation_id, registration.attendance, survivor.id)
-        tx.sign_ups.delete_registration(meeting.id, duplicate.organisation_id)
-    tx.memberships.change_organisation(duplicate.id, survivor.organisation_id)
-    tx.delegations.end_all(duplicate.id)
-    tx.organisations.unlist(duplicate.organisation_id, UnlistedReason.ENDED)
+    if kept.unlisted and not ended.unlisted:
+        ended, kept = kept, ended
+    else:
+        tx.delegations.end_all(duplicate.id)
+    tx.merge_personal_memberships(ended.id, kept.id)
 
 
 def convert_memberships(tx: Transaction) -> None:

@@ -195,7 +195,8 @@ marks = table(
 `member_id` is the person who checked in, or NULL for a roll-call. `said_by` is the member who entered the
 mark. `has_left` says that they left early.
 
-Rows never change, but discarding a correction of the minutes deletes the rows that it added.
+Rows change only when two members are merged. Discarding a correction of the minutes deletes the rows that it
+added.
 """
 
 

@@ -47,8 +47,8 @@ organisations = table(
   plenary.
 - `parent_id` is the organisation that it is part of.
 - `constituency` is one that it belongs to in elections, in addition to that of its class.
-- `unlisted` says why it is not a member of the community: a newcomer has only named it, or its membership has
-  ended. It is NULL for members.
+- `unlisted` says why it is not a member of the community: a newcomer has only named it, its membership has
+  ended, or it was merged into the same person's other membership. It is NULL for members.
 - `former_names` has one name per line.
 - `class_word` is what an imported list of members called its class, if the secretariat had to choose a class
   for that word.
