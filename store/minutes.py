@@ -16,6 +16,7 @@ from sqlalchemy import ColumnElement, delete, exists, func, or_, select, update
 from bot.domain.meetings.corrections import MinutedFact
 from bot.domain.meetings.minutes import ErasureScope, Minutes, MinutesNumber, MinutesVersion
 from bot.domain.meetings.search import PieceKind
+from store.log import Log
 from store.schema.archive import archive
 from store.schema.groups import community
 from store.schema.meetings import meetings, minuted_facts, note_calls, note_versions, notes
@@ -142,7 +143,9 @@ def mark_erased_text(sql: Sql, meeting_id: int, version: int) -> None:
 
 def mark_erased_member(sql: Sql, member_id: int) -> None:
     """Marks the published minutes that refer to this member as changed by an erasure."""
-    _mark_erased_person(sql, f'"member_id":{member_id}')
+    earlier_ids = (old_id for old_id, new_id in Log(sql).map_merged_members().items() if new_id == member_id)
+    for stored_id in (member_id, *earlier_ids):
+        _mark_erased_person(sql, f'"member_id":{stored_id}')
 
 
 def mark_erased_guest(sql: Sql, guest_id: int) -> None:

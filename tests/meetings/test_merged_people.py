@@ -9,6 +9,7 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.minutes import ErasureScope
 from bot.domain.people.people import Member
 from bot.domain.votes.quorum import MeetingQuorum
 from bot.facts.corrections import list_differences, save_current_facts
@@ -204,3 +205,19 @@ def test_a_profile_that_has_left_is_merged_too(club: Makers, former: str) -> Non
     assert [one.organisation_id for one in club.do(lambda tx: tx.delegations.of_member(ana.id))] == [
         ana.organisation_id
     ]
+
+
+def test_published_minutes_keep_their_content_and_still_name_the_person(club: Makers) -> None:
+    begin(club)
+    club.does("Sam", f"attendance 1 Sam, {TWIN} in")
+    end(club)
+    publish(club)
+    before = read_edition(club)
+    club.member("Ana Quill")
+
+    merge(club)
+    kept = merge(club, "Ana", "Ana Quill")
+
+    assert read_edition(club) == before.replace(TWIN, "Ana Quill")
+    club.do(lambda tx: tx.erasures.erase(kept.id, "Former member"))
+    assert club.do(lambda tx: expect(tx.minutes.get(1)).erased) is ErasureScope.PERSON

@@ -7,11 +7,13 @@ reads, usually their organisation, or "" if only members may see the person at a
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from typing import assert_never
 
 from bot.domain.meetings.minutes import Edition
+from bot.domain.people.people import Member
 from bot.facts.people import name_organisation
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -110,16 +112,21 @@ def _fill_in_name(tx: Transaction, span: Span) -> Spans:
         return (Person(name) if name else "—",)
     if not isinstance(span, Person) or span.member_id is None:
         return (span,)
-    try:
-        member = tx.people.member(span.member_id)
-        name = member.name if member.has_name else ""
-    except LookupError:  # merged with another member since
-        name = ""
-    if not name:
+    member = find_named_member(tx, span.member_id)
+    if member is None or not member.has_name:
         return (span.name or "—",)
     if tx.community.is_club or not span.name:
-        return (Person(name),)
-    return Person(name), f" ({span.name})"
+        return (Person(member.name),)
+    return Person(member.name), f" ({span.name})"
+
+
+def find_named_member(tx: Transaction, member_id: int) -> Member | None:
+    """Returns the member whom stored minutes name by this id, even if their profile was merged since."""
+    with suppress(LookupError):
+        return tx.people.member(member_id)
+    with suppress(LookupError):
+        return tx.people.member(tx.log.map_merged_members()[member_id])
+    return None
 
 
 def replace_labels_with_persons(spans: Spans, labels: Mapping[str, Person]) -> Spans:
