@@ -12,7 +12,7 @@ own (`is_person`, `person_id`).
 today's. A person's "home" is the organisation that they had on that day.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from bot.domain.meetings.attendance import Presence, find_presences
@@ -59,7 +59,8 @@ class Participant:
 def list_participants(tx: Transaction, meeting: Meeting) -> list[Participant]:
     """Returns everybody who has answered or is marked, and then the guests.
 
-    The people before the guests are sorted by organisation and name.
+    The people before the guests are sorted by organisation and name. A guest with the name of a listed member
+    has become that member, and is listed once: as a guest only if they came as a guest and not as a member.
     """
     organisation_presences = find_presences(list_marks_with_voters(tx, meeting))
     people = list(_list_people(tx, meeting, organisation_presences))
@@ -70,7 +71,15 @@ def list_participants(tx: Transaction, meeting: Meeting) -> list[Participant]:
         for guest in tx.guests.of_meeting(meeting.id)
         if guest.name or guest.has_come
     ]
+    came_as_guest = _fold_names(row for row in guests if row.has_come)
+    rows = [row for row in rows if row.has_come or fold_text(row.name) not in came_as_guest]
+    member_names = _fold_names(rows)
+    guests = [row for row in guests if fold_text(row.name) not in member_names]
     return rows + sorted(guests, key=lambda row: (not row.name, fold_text(row.name)))
+
+
+def _fold_names(rows: Iterable[Participant]) -> set[str]:
+    return {fold_text(row.name) for row in rows if row.name}
 
 
 def _list_people(

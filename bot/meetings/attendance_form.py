@@ -23,6 +23,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text, read_number
+from bot.facts.participants import list_participants
 from bot.facts.roll_call import Entry, list_roll_call_entries
 from bot.meetings.cards.attendance import format_entry_label
 from bot.meetings.cards.meetings import MAX_LISTED_NAMES
@@ -190,9 +191,19 @@ class AttendanceForm:
         return replace(form, inputs=inputs, args=(*form.args, (_INITIALLY_PRESENT_FIELD, _NOBODY)))
 
     def _list_guests(self, part_index: int) -> list[Guest]:
-        """Returns the guests who have a name. Only the first part lists them."""
-        guests = self.ctx.tx.guests.of_meeting(self.meeting.id)
-        return [guest for guest in guests if guest.name] if part_index == 0 else []
+        """Returns the guests who have a name. Only the first part lists them.
+
+        A guest who has become a member is left out, unless they came as a guest.
+        """
+        tx = self.ctx.tx
+        guests = [guest for guest in tx.guests.of_meeting(self.meeting.id) if guest.name]
+        if part_index != 0 or not guests:
+            return []
+        member_names = {fold_text(member.name) for member in tx.people.list_all_confirmed()}
+        present_ids = {row.guest_id for row in list_participants(tx, self.meeting) if row.has_come}
+        return [
+            guest for guest in guests if guest.id in present_ids or fold_text(guest.name) not in member_names
+        ]
 
     def _build_shortcut_buttons(
         self, part_index: int, present: Sequence[Entry], *, has_unticked_awaited: bool

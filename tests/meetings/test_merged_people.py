@@ -20,9 +20,10 @@ from bot.minutes.versions import publish_minutes
 from bot.people.enrolment import enrol
 from bot.people.merging import merge_members
 from bot.ports import Transaction
+from bot.views import Card, Several
 from tests.meetings.noting import read_edition
 from tests.rigs.makers import Makers
-from tests.rigs.office import WORDS, Office
+from tests.rigs.office import WORDS, Office, as_form
 
 TWIN = "Quill"
 """Ana's second profile."""
@@ -221,3 +222,45 @@ def test_published_minutes_keep_their_content_and_still_name_the_person(club: Ma
     assert read_edition(club) == before.replace(TWIN, "Ana Quill")
     club.do(lambda tx: tx.erasures.erase(kept.id, "Former member"))
     assert club.do(lambda tx: expect(tx.minutes.get(1)).erased) is ErasureScope.PERSON
+
+
+def list_guest_checkboxes(club: Makers) -> list[str]:
+    view = club.chats_form("Sam", "attendance 1")
+    inputs = as_form(club.presses("Sam", view, "Take attendance") if isinstance(view, Card) else view).inputs
+    return [
+        name
+        for one in inputs
+        if isinstance(one, Several) and one.label == "Guests"
+        for _, name in one.options
+    ]
+
+
+def test_an_expected_guest_who_joins_is_listed_as_a_member(club: Makers) -> None:
+    club.does("Sam", "add-guests 1 Jane Doe, Omar Said")
+    club.member("Jane Doe")
+    club.does("Jane Doe", "attend 1 in")
+    begin(club)
+
+    assert [row.is_guest for row in list_rows(club, "Jane Doe")] == [False]
+    assert list_guest_checkboxes(club) == ["Omar Said"]
+
+
+def test_a_guest_who_joins_during_the_meeting_is_a_guest_until_they_check_in(club: Makers) -> None:
+    club.do(lambda tx: tx.guests.add(1, "Jane Doe", Presence.IN))
+    club.member("Jane Doe")
+    club.does("Jane Doe", "attend 1 in")
+    begin(club)
+    club.does("Sam", "attendance 1 Sam in")
+
+    minutes = draft(club)
+    assert "Guests: Jane Doe\n" in minutes
+    assert minutes.count("Jane Doe") == 1
+    assert [row.is_guest for row in list_rows(club, "Jane Doe")] == [True]
+    assert list_guest_checkboxes(club) == ["Jane Doe"]
+
+    club.does("Jane Doe", "attend 1 in")
+
+    minutes = draft(club)
+    assert "In the room: Jane Doe, Sam\n" in minutes
+    assert "Guests" not in minutes
+    assert list_guest_checkboxes(club) == []

@@ -18,6 +18,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
 from bot.domain.meetings.places import Party
 from bot.domain.people.organisations import Organisation
+from bot.domain.spelling import fold_text
 from bot.facts.hall import find_minuted_presences
 from bot.facts.participants import list_participants
 from bot.facts.places import find_person_presences, read_parties
@@ -123,8 +124,14 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     presences = _group_by_presence(tx, meeting)
     participants = list_participants(tx, meeting)
     excused = [row for row in participants if row.is_excused]
+    guests = {row.guest_id: fold_text(row.name) for row in participants if row.guest_id and row.has_come}
     excused_ids = {row.member_id for row in excused}
-    organisations = _list_organisations(tx, meeting, presences.keys(), excused_ids)
+    organisations = [
+        organisation
+        for organisation in _list_organisations(tx, meeting, presences.keys(), excused_ids)
+        # Somebody who came as a guest may have joined and signed up too.
+        if not (organisation.is_person and fold_text(organisation.name) in guests.values())
+    ]
     rows: list[tuple[Cell, ...]] = []
     for presence in _PRESENCE_LABELS:
         label = l10n.minutes.words(_PRESENCE_LABELS[presence]).capitalize()
@@ -137,8 +144,9 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
         (l10n.minutes.words("Apologies"), "", (Person(row.organisation, member_id=row.member_id),))
         for row in excused
     ]
-    guests = sorted(row.guest_id for row in participants if row.guest_id and row.has_come)
-    rows += [(l10n.minutes.words("Guests"), "", (Person("", guest_id=guest_id),)) for guest_id in guests]
+    rows += [
+        (l10n.minutes.words("Guests"), "", (Person("", guest_id=guest_id),)) for guest_id in sorted(guests)
+    ]
     if not rows:
         return []
     header = (
