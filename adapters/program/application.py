@@ -31,7 +31,7 @@ from adapters.program import client_secrets, metrics
 from adapters.program.community_loading import set_up_community
 from adapters.program.connections import Platforms, open_platforms
 from adapters.program.database import open_checked_store
-from adapters.program.page_access import list_platforms_without_pages
+from adapters.program.page_access import has_chat_with_pages, list_platforms_without_pages
 from adapters.program.readiness import Readiness
 from adapters.program.scheduler import Scheduler
 from adapters.program.server import RootApp
@@ -118,6 +118,7 @@ async def open_application(
             store, dispatch, localizers, url, settings.board, demo_pages,
             can_send_email=settings.sends_email, installs=platforms.installing, signer=key_folder.signer,
             find_refused=button_check.find_refused, storage=files, stores_files=settings.stores_files,
+            has_chat=has_chat_with_pages(settings, url),
         )  # fmt: skip
 
         sender = _build_sender(store, platforms, stage)

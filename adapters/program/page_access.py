@@ -1,5 +1,6 @@
 """Decides on which chat platforms members cannot open Plenary's web pages, so that links are left out."""
 
+from adapters.program.chat_platforms import CHAT_PLATFORMS
 from adapters.program.settings import Settings
 from adapters.slack.platform import SLACK
 from adapters.text.local_urls import is_local_url
@@ -18,3 +19,9 @@ def list_platforms_without_pages(settings: Settings, url: str) -> frozenset[Plat
     if uses_socket_mode and is_local_url(url):
         return frozenset({Platform.SLACK})
     return frozenset()
+
+
+def has_chat_with_pages(settings: Settings, url: str) -> bool:
+    """Whether a chat platform is set up whose users can open the pages."""
+    without_pages = list_platforms_without_pages(settings, url)
+    return any(settings.connections(chat) for chat in CHAT_PLATFORMS if chat.platform not in without_pages)

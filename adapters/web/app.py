@@ -80,7 +80,7 @@ class WebApp:
     - `url` is the base URL that members use. If it starts with https, cookies only work over https.
     - `board_visibility` says who can see the board, the overview of decisions, groups and the next meeting.
     - `demo` adds the pages and the top bar of a demonstration.
-    - `can_send_email` says whether sign-in links can be sent.
+    - `can_send_email` and `has_chat` say whether sign-in links can be sent by email and in a chat.
     - `installs` adds the pages that install Plenary in a Slack workspace.
     - `signer` signs the voting record, and the links in emails.
     - `find_refused` returns the buttons that a member would be refused, so that pages can leave them out.
@@ -99,6 +99,7 @@ class WebApp:
         limits: RateLimits | None = None,
         *,
         can_send_email: bool = False,
+        has_chat: bool = False,
         installs: InstallationManager | None = None,
         signer: Signer | None = None,
         find_refused: FindRefusedButtons,
@@ -118,6 +119,7 @@ class WebApp:
             demo=demo,
             limits=limits or RateLimits(PAGE_RATE_LIMIT),
             can_send_email=can_send_email,
+            has_chat=has_chat,
             signer=signer or Signer.temporary(),
             find_refused=find_refused,
             file_storage=storage or DatabaseFiles(store, quota=0),

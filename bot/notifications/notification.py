@@ -112,7 +112,8 @@ class Notification:
     has_secret: ClassVar[bool] = False
     """Whether it is an email with a secret, such as a sign-in link or the code that verifies an address.
 
-    `bot.people.code_mails` builds those emails, so `render` is not used for them.
+    `bot.people.code_mails` builds those emails, so `render` is not used for them. A sign-in link may go to a
+    chat instead; see `bot.people.sign_in_links`.
     """
 
     def __init_subclass__(cls) -> None:

@@ -1,4 +1,4 @@
-"""Queues and builds the emails that contain a secret: an invitation, a sign-in link or a code to type.
+"""Queues and builds the emails that contain a secret: an invitation or a code to type.
 
 The outbox stores only the kind of email and its reader. The secret is created when the email is sent: the
 message builder then calls `build_secret_email`, which stores only the secret's hash.
@@ -13,23 +13,16 @@ message builder then calls `build_secret_email`, which stores only the secret's 
 
 import secrets
 from datetime import datetime, timedelta
-from urllib.parse import quote
 
 from bot.domain.keys import join_key
-from bot.domain.people.codes import INVITATION_LIFETIME, SIGN_IN_LINK_LIFETIME, make_code
+from bot.domain.people.codes import INVITATION_LIFETIME, make_code
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text, hash_text
 from bot.facts.closed_accounts import is_only_listed, list_retained_accounts
 from bot.notifications.notification import Notification, RenderContext
 from bot.people.cards import code_mails as cards
 from bot.people.cards.announcements import ProfileChangedMail, render_announcement
-from bot.people.cards.code_mails import (
-    AddressCodeMail,
-    InvitationMail,
-    MailWithSecret,
-    SignInMail,
-    WelcomeMail,
-)
+from bot.people.cards.code_mails import AddressCodeMail, InvitationMail, MailWithSecret, WelcomeMail
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -50,27 +43,7 @@ def welcome_secretary(tx: Transaction, member_id: int) -> None:
     queue_secret_email(tx, WelcomeMail(member_id), INVITATION_LIFETIME)
 
 
-def send_sign_in_link(tx: Transaction, address: str, path: str = "") -> None:
-    """Emails a sign-in link if the address belongs to exactly one member, and otherwise does nothing.
-
-    The link leads to the page `path`, even if it is opened in another browser than the one that requested it.
-    """
-    person = _find_address_owner(tx, address)
-    if person:
-        queue_secret_email(tx, SignInMail(person.id, path), SIGN_IN_LINK_LIFETIME)
-
-
-def _find_address_owner(tx: Transaction, address: str) -> Member | None:
-    """Returns the only member for whom this email address is trusted. None if there are none or several."""
-    people = [
-        m
-        for m in tx.people.find_by_name(address)
-        if fold_text(m.mail) == fold_text(address) and _has_trusted_address(tx, m)
-    ]
-    return people[0] if len(people) == 1 else None
-
-
-def _has_trusted_address(tx: Transaction, member: Member) -> bool:
+def has_trusted_address(tx: Transaction, member: Member) -> bool:
     """Whether the email address in the member's profile is certain to be theirs.
 
     It is if they have verified it, if the settings name it, or if the secretariat listed them and they have
@@ -104,9 +77,9 @@ def build_secret_email(mail: Notification, ctx: RenderContext) -> tuple[str, Car
         return mail.address, render_announcement(ctx, mail.added_account_id)
     if isinstance(mail, AddressCodeMail):
         return _build_verification_email(ctx)
-    if not _has_trusted_address(ctx.tx, ctx.reader):
+    if not has_trusted_address(ctx.tx, ctx.reader):
         return None
-    return _build_sign_in_email(mail, ctx)
+    return _build_invitation_email(mail, ctx)
 
 
 def _build_verification_email(ctx: RenderContext) -> tuple[str, Card] | None:
@@ -143,27 +116,21 @@ def activate_sign_in_link(
     tx.codes.issue(code, "sign-in", {"member": member.id, "address": address_to_verify}, expires_at)
 
 
-def _build_sign_in_email(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | None:
-    """Returns the address and card of a sign-in, invitation or welcome email, or None if it is obsolete.
+def _build_invitation_email(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | None:
+    """Returns the address and card of an invitation or welcome email, or None if it is obsolete.
 
-    Each has a sign-in link. For a listed member, the link also verifies their address.
+    Each has a sign-in link, which also verifies the address.
     """
     tx = ctx.tx
     member = ctx.reader
     l10n = ctx.l10n
-    is_listed = is_only_listed(tx, member)
-    is_invitation = not isinstance(mail, SignInMail)  # the first secretary's welcome email counts too
-    if is_invitation and not is_listed:
+    if not is_only_listed(tx, member):
         return None  # they have joined in another way
     if isinstance(mail, InvitationMail) and member.organisation_id is None:
         return None  # they were removed while the email was in the outbox
     code, link = make_sign_in_link(ctx.url)
-    expires_at = ctx.deadline if is_invitation else tx.now + SIGN_IN_LINK_LIFETIME
-    activate_sign_in_link(tx, code, member, expires_at, is_listed=is_listed)
-    if isinstance(mail, SignInMail):
-        if mail.path:
-            link += f"&to={quote(mail.path)}"
-        return member.mail, cards.render_sign_in(link, l10n)
+    expires_at = ctx.deadline
+    activate_sign_in_link(tx, code, member, expires_at, is_listed=True)
     if isinstance(mail, InvitationMail):
         return member.mail, cards.render_invitation(tx, member, mail.find_inviter(tx), link, expires_at, l10n)
     return member.mail, cards.render_welcome(tx, link, expires_at, l10n)

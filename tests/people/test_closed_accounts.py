@@ -15,7 +15,7 @@ from bot.domain.people.people import IdentityKey, Member, Platform, UnreachableR
 from bot.facts.people import build_mention
 from bot.people.cards.claims import ClaimConfirmed
 from bot.people.closed_accounts import record_account_status
-from bot.people.code_mails import send_sign_in_link
+from bot.people.sign_in_links import send_sign_in_link
 from bot.people.signing_in import sign_in
 from bot.people.workspaces import leave_conversation
 from bot.ports import Address, ConnectionBroken, Gone, Transaction, Uncertain

@@ -36,7 +36,7 @@ def client(web_world: WebWorld) -> Iterator[WebClient]:
     with pytest.MonkeyPatch.context() as patch:  # the web reads its limits when it starts
         patch.setattr("adapters.web.api.routes.TOKEN_RATE_LIMIT", UNLIMITED)
         patch.setattr("adapters.web.api.routes.IP_RATE_LIMIT", UNLIMITED)
-        patch.setattr("adapters.web.pages.sign_in.EMAILED_LINK_RATE", UNLIMITED)
+        patch.setattr("adapters.web.pages.sign_in.LINK_RATE", UNLIMITED)
         client = WebClient(web_world.office)
     yield client
     client.close()

@@ -1,7 +1,7 @@
 """The pages for signing in, with a code from a link or an invitation, and for signing out.
 
 Opening a link only shows a form with its code, and submitting that form starts the session. People can also
-ask for a link by email.
+enter their email address, and get a link by email or in their chat.
 
 Two parameters say what happens afterwards: "to" is the path to open, and "press" is the value of a button in
 an email, which the home page then handles.
@@ -24,9 +24,10 @@ from adapters.web.session import Session
 from adapters.web.site import Site
 from adapters.web.visits import sanitise_path
 from bot.domain.people.mail import parse_email_address
+from bot.domain.spelling import fold_text
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_votes_awaiting_ballot
-from bot.people.code_mails import send_sign_in_link
+from bot.people.sign_in_links import send_sign_in_link
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
@@ -42,8 +43,8 @@ MAX_PATH_LENGTH = 1000
 RESULT_COOKIE = "plenary-answered"
 RESULT_COOKIE_SECONDS = 600
 FILE_PATH_PATTERN = re.compile(r"/files/[0-9]{1,9}")
-EMAILED_LINK_RATE = Rate(burst=3, per_second=1 / 600)
-"""The limit for sign-in links to the same email address."""
+LINK_RATE = Rate(burst=3, per_second=1 / 600)
+"""The limit for sign-in links for the same email address, by email and in chats together."""
 
 
 def routes(site: Site) -> list[Route]:
@@ -67,9 +68,10 @@ def routes(site: Site) -> list[Route]:
             press=values.get("press", ""),
             to=sanitise_path(destination),
             failed="failed" in last_result,
-            mailed=last_result.get("mailed", "") if can_send_email else "",
+            mailed=last_result.get("mailed", "") if can_send_email or site.has_chat else "",
             odd=last_result.get("odd"),
             mails=can_send_email,
+            has_chat=site.has_chat,
             # Whether a form that was sent while they were signed out will be restored.
             kept=bool(unsent_forms.read_saved_form(request)),
             is_for_file=bool(FILE_PATH_PATTERN.fullmatch(destination)),
@@ -107,7 +109,7 @@ def routes(site: Site) -> list[Route]:
         Route("/sign-in", show_form),
         Route("/sign-in", handle_sign_in, methods=["POST"]),
         site.route_form("/sign-out", handle_sign_out, "/chat"),
-        *([_build_email_link_route(site)] if site.can_send_email else []),
+        *([_build_link_route(site)] if site.can_send_email or site.has_chat else []),
     ]
 
 
@@ -176,8 +178,8 @@ def _find_first_page(tx: Transaction, token: str) -> str:
     return ""
 
 
-def _build_email_link_route(site: Site) -> Route:
-    limits = RateLimits(EMAILED_LINK_RATE)
+def _build_link_route(site: Site) -> Route:
+    limits = RateLimits(LINK_RATE)
 
     async def request_link(request: HttpRequest) -> Response:
         """Looks up the address only after responding, so that the response never reveals who is a member."""
@@ -191,7 +193,8 @@ def _build_email_link_route(site: Site) -> Route:
         if not address:
             return _redirect_with_result(site, odd=typed_address[:MAX_CODE_LENGTH], to=destination)
         response = _redirect_with_result(site, mailed=address, to=destination)
-        seconds_to_wait = limits.count_request(address.casefold(), "mail")
+        # The lookup ignores case and accents, so the limit must too.
+        seconds_to_wait = limits.count_request(fold_text(address), "mail")
         if not seconds_to_wait:
             link_destination = destination if len(destination) < MAX_PATH_LENGTH else ""
             response.background = BackgroundTask(

@@ -49,13 +49,11 @@ class AddressCodeMail(MailWithSecret):
 
 
 class SignInMail(MailWithSecret):
-    """Sends a link to somebody who has asked to sign in."""
+    """Sends a link to somebody who has asked to sign in. `bot.people.sign_in_links` chooses email or chat."""
 
     name = "mail-sign-in"
     topic = gettext_noop("Your sign-in link")
-    reason = gettext_noop(
-        "If you did not request this link, you can ignore this email. No one has been signed in."
-    )
+    reason = gettext_noop("If you did not request this link, you can ignore it. No one has been signed in.")
     timing = Timing.URGENT
 
     path: str = ""
@@ -100,9 +98,16 @@ class InvitationMail(MailWithSecret):
         return cls(subject_id, int(data) if data.isdecimal() else None)
 
 
-def render_sign_in(link: str, l10n: Localizer) -> Card:
+def render_sign_in(link: str, l10n: Localizer, *, owner: Member | None, is_in_chat: bool) -> Card:
+    """Renders a sign-in link. The title names `owner`, for an email to an address that people share."""
+    # An email has the reason in its footer.
+    explanation = (
+        l10n.text("Someone has entered your email address on Plenary’s sign-in page."),
+        l10n.text(SignInMail.reason),
+    )
     return l10n.card(
-        l10n.words("Your sign-in link"),
+        l10n.words("Sign-in link for {name}", name=owner.name) if owner else l10n.words("Your sign-in link"),
+        *(explanation if is_in_chat else ()),
         Actions((link_button(l10n.words("Sign in"), link, Style.PRIMARY),)),
         l10n.text(
             "This sign-in link works only once and expires in 10 minutes. Do not share it.", Style.MUTED

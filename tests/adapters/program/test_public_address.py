@@ -2,7 +2,7 @@
 
 import pytest
 
-from adapters.program.page_access import list_platforms_without_pages
+from adapters.program.page_access import has_chat_with_pages, list_platforms_without_pages
 from adapters.program.settings_sources import read_settings
 from bot.domain.people.people import Platform
 
@@ -24,3 +24,11 @@ def test_socket_mode_with_an_address_of_this_machine_has_no_pages(url: str) -> N
 )
 def test_an_address_that_colleagues_can_open_keeps_its_links(url: str) -> None:
     assert not list_platforms_without_pages(read_settings(OVER_SOCKET), url)
+
+
+def test_sign_in_links_need_a_chat_whose_users_can_open_the_pages() -> None:
+    url = "http://localhost"
+
+    assert has_chat_with_pages(read_settings(OVER_HTTP), url)
+    assert not has_chat_with_pages(read_settings(OVER_SOCKET), url)
+    assert not has_chat_with_pages(read_settings({}), url)

@@ -13,7 +13,8 @@ import pytest
 from playwright.sync_api import Browser as Chromium
 
 from bot.domain.people.people import UnreachableReason
-from bot.people.code_mails import send_invitation, send_sign_in_link
+from bot.people.code_mails import send_invitation
+from bot.people.sign_in_links import send_sign_in_link
 from bot.people.unreachable import find_unreachable_reason
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
@@ -85,6 +86,13 @@ def test_an_address_gets_few_letters_however_often_it_is_asked_for(
 ) -> None:
     for _ in range(5):
         assert "a sign-in link is on its way" in asked(mail_site, mail_site.visitor(), SOL).text
+
+    assert len(host.received) == 3
+
+
+def test_accents_do_not_get_around_the_limit(mail_site: Website, host: MailHost) -> None:
+    for letter in "oóòôö":
+        asked(mail_site, mail_site.visitor(), SOL.replace("o", letter, 1))
 
     assert len(host.received) == 3
 
@@ -194,7 +202,7 @@ def test_the_email_sign_in_page_is_accessible(mail_site: Website, chromium: Chro
         assert_accessible(page)
 
 
-def test_without_mail_there_is_nothing_to_ask_by(story: Path) -> None:
+def test_without_mail_or_chat_there_is_nothing_to_ask_by(story: Path) -> None:
     with website(story) as site:
         assert 'name="mail"' not in site.visitor().get("/sign-in").body.decode()
         assert site.visitor().post("/sign-in/mail", {"mail": SOL}).status in (404, 405)
