@@ -1,4 +1,4 @@
-"""Signs the record (the community's log of events) and the links in emails."""
+"""Signs the record (the community's log of events) and the links in emails. Derives keys for cookies."""
 
 import hmac
 import os
@@ -13,6 +13,7 @@ class Signer:
     def __init__(self, secret: bytes) -> None:
         self._key = Ed25519PrivateKey.from_private_bytes(secret)
         self._link_key = hmac.digest(secret, b"links in mails", "sha256")
+        self._cookie_key = hmac.digest(secret, b"cookies", "sha256")
 
     @classmethod
     def temporary(cls) -> Signer:
@@ -35,3 +36,7 @@ class Signer:
         """
         proof = hmac.digest(self._link_key, f"{member_id}:{address}".encode(), "sha256")
         return f"{member_id}.{proof[:16].hex()}"
+
+    def derive_cookie_key(self, name: str) -> bytes:
+        """Returns the 32 bytes with which the cookie of this name is encrypted."""
+        return hmac.digest(self._cookie_key, name.encode(), "sha256")

@@ -71,7 +71,7 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
 
     Links in emails lead here with `?press=`, a button's command and arguments as JSON, or with `?fewer=`,
     which asks for fewer emails. For a member who is signed in, `?fewer=` counts as a button with the command
-    `fewer`. A form that was submitted while the member was signed out is offered again.
+    `fewer`. A form that this member submitted while signed out is offered again.
     """
     visit = await site.start_visit(request)
     button_value = '["fewer"]' if "fewer" in request.query_params else request.query_params.get("press", "")
@@ -81,11 +81,15 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
         return fewer_emails_page or site.redirect(sign_in_path)
     if button_value:
         return await open_link(site, visit, button_value)
-    if unsent_form := unsent_forms.read_saved_form(request):
+    find_form = partial(
+        unsent_forms.find_saved_form, site=site, request=request, member_id=expect(visit.member).id
+    )
+    if unsent_forms.has_saved_form(request) and (saved := await site.store.read(find_form)):
+        cookie_name, unsent_form = saved
         answer = await site.store.read(lambda tx: build_unsent_answer(tx, unsent_form, visit))
         # The form's hidden field "at" identifies the page that showed it.
         response = await redirect_to_answer(site, visit, answer, form_location=unsent_form.get("at", ""))
-        unsent_forms.delete_saved_form(response)
+        response.delete_cookie(cookie_name, path="/")
         return response
     return await site.read_and_render(
         visit, "home.html", lambda tx: build_home(tx, visit, mails=site.can_send_email)

@@ -72,8 +72,8 @@ def routes(site: Site) -> list[Route]:
             odd=last_result.get("odd"),
             mails=can_send_email,
             has_chat=site.has_chat,
-            # Whether a form that was sent while they were signed out will be restored.
-            kept=bool(unsent_forms.read_saved_form(request)),
+            # Whether a form that was sent while signed out waits for its author.
+            kept=unsent_forms.has_saved_form(request),
             is_for_file=bool(FILE_PATH_PATTERN.fullmatch(destination)),
         )
 
@@ -90,9 +90,10 @@ def routes(site: Site) -> list[Route]:
             return _redirect_with_result(site, code=code, press=press, to=destination, failed="yes")
         if press and not destination:
             destination = f"/chat?{urlencode({'press': press})}"
-        # With an unsent form, they go to the home page, which offers it again.
-        if not destination and not unsent_forms.read_saved_form(request):
-            destination = await site.store.read(lambda tx: _find_first_page(tx, token))
+        if not (form.get("to") or press):
+            destination = await site.store.read(
+                lambda tx: _find_first_page(tx, site, request, token, destination)
+            )
         response = _redirect_after_sign_in(site, destination)
         site.cookie.set_token(response, token)
         return response
@@ -138,11 +139,10 @@ def _redirect_with_result(site: Site, **result: str) -> Response:
 def _find_destination(request: HttpRequest, form: Mapping[str, str]) -> str:
     """Returns the path to open after signing in, or "".
 
-    It is the form's "to", if the form has "to" or "press", or if a form that was sent while signed out is
-    waiting to be offered again. Otherwise, as after an emailed link, it is the "to" in the browser's
-    `RESULT_COOKIE`.
+    It is the form's "to", if the form has "to" or "press". Otherwise, as after an emailed link, it is the
+    "to" in the browser's `RESULT_COOKIE`.
     """
-    if form.get("to") or form.get("press") or unsent_forms.read_saved_form(request):
+    if form.get("to") or form.get("press"):
         return sanitise_path(form.get("to", ""))
     return sanitise_path(_read_result_cookie(request).get("to", ""))
 
@@ -160,16 +160,19 @@ def _sign_in(tx: Transaction, code: str, hints: Hints, old_token: str) -> str | 
     return session.begin(tx, Session.for_web_account(identity))
 
 
-def _find_first_page(tx: Transaction, token: str) -> str:
+def _find_first_page(tx: Transaction, site: Site, request: HttpRequest, token: str, wanted_path: str) -> str:
     """Returns the path of the first page after signing in, or "" for the home page.
 
-    A member without groups gets the welcome page, unless they have a pending vote. The secretary of an empty
-    community gets the desk.
+    The author of an unsent form gets the home page, which offers it again. Others get `wanted_path`, if there
+    is one. Otherwise a member without groups gets the welcome page, unless they have a pending vote, and the
+    secretary of an empty community gets the desk.
     """
     signed_in = session.find(tx, token)
     account = tx.accounts.get(signed_in.identity) if signed_in else None
-    if account is None:
+    if account is None or unsent_forms.find_saved_form(tx, site, request, account.member_id):
         return ""
+    if wanted_path:
+        return wanted_path
     member = tx.people.member(account.member_id)
     if member.organisation_id is not None and not tx.memberships.of_member(member.id):
         return "" if list_votes_awaiting_ballot(tx, member) else "/welcome"

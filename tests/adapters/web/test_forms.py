@@ -1,8 +1,6 @@
 """Forms on all pages: answers can be reloaded, and people never lose what they wrote."""
 
 import json
-import zlib
-from base64 import urlsafe_b64encode
 from dataclasses import replace
 from datetime import timedelta
 from urllib.parse import urlencode
@@ -160,7 +158,7 @@ def test_what_was_written_when_the_session_had_ended_comes_back(site: Website) -
     assert 'value="training" selected' in page.html
     sent_at_last = other.post(again.action, again.fields | {"field-group": "training"})
     assert "Posted to" in sent_at_last.text
-    assert unsent_forms.COOKIE_NAME not in other.cookies
+    assert list(other.cookies) == ["plenary"]
     assert site.run(lambda tx: tx.updates.list_latest(None, 1)[0].text) == text
 
 
@@ -212,8 +210,7 @@ def test_an_unsent_line_or_button_press_is_restored_after_signing_in(site: Websi
         ({"text": "vote 3 no"}, 'value="vote 3 no"'),
         ({"press": '["vote", "3", "2"]'}, "vote 3 2"),
     ):
-        visitor = site.visitor()
-        visitor.post("/chat", fields)
+        visitor = site.send_signed_out("Ana Reyes", fields)
         enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
         page = visitor.post(enter.action, enter.fields)
         assert "Not sent yet" in page.text
@@ -223,27 +220,16 @@ def test_an_unsent_line_or_button_press_is_restored_after_signing_in(site: Websi
 
 
 def test_a_text_too_long_for_a_cookie_keeps_its_beginning(site: Website) -> None:
-    visitor = site.visitor()
     text = "".join(chr(0x4E00 + (7919 * at) % 20000) for at in range(3000))
-    visitor.post("/chat", {"text": text})
+    visitor = site.send_signed_out("Ana Reyes", {"text": text})
 
-    assert len(visitor.cookies[unsent_forms.COOKIE_NAME]) <= unsent_forms.MAX_COOKIE_LENGTH
+    assert max(map(len, visitor.cookies.values())) <= unsent_forms.MAX_COOKIE_LENGTH
     enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
     page = visitor.post(enter.action, enter.fields)
     kept = page.form("text").fields["text"]
     assert len(kept) > 500
     assert text.startswith(kept)
     assert "Your text was too long, so the end was cut off" in page.text
-
-
-def test_an_invalid_unsent_form_cookie_is_ignored(site: Website) -> None:
-    packed = [
-        urlsafe_b64encode(zlib.compress(text)).decode() for text in (b"[]", b'{"press": "x"}', b'{"a": 1}')
-    ]
-    for made_up in ("x", "e30=", "eJwDAAAAAAE=", "a" * 3000, *packed):
-        ana = site.member("Ana Reyes")
-        ana.cookies[unsent_forms.COOKIE_NAME] = made_up
-        assert "to do" in ana.get("/chat").text
 
 
 CALL = Form(

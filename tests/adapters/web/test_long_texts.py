@@ -51,8 +51,7 @@ def test_a_form_of_an_ended_session_is_cut(secretary: Browser) -> None:
 
 
 def test_a_text_that_packs_well_keeps_its_beginning_through_the_sign_in(site: Website) -> None:
-    visitor = site.visitor()
-    visitor.post("/chat", {"text": write_text(400_000)})
+    visitor = site.send_signed_out("Ana Reyes", {"text": write_text(400_000)})
 
     enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
     page = visitor.post(enter.action, enter.fields)

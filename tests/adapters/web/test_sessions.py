@@ -182,8 +182,12 @@ def test_a_form_without_our_token_is_refused(site: Website, token: str | None) -
 def test_the_form_token_of_another_member_is_refused(site: Website) -> None:
     ana, grace = site.member("Ana Reyes"), site.member("Grace Wanjiru")
     theirs = grace.get("/chat").form("text").fields
+    before = digest(site.database)
 
-    _refused_and_nothing_changed(site, ana, theirs | {"text": "vote 3 yes"})
+    page = ana.post("/chat", theirs | {"text": "vote 3 yes"})
+
+    assert page.form("code")  # the sign-in page, where the form waits for its author
+    assert digest(site.database) == before
 
 
 def test_a_form_with_a_null_origin_is_accepted_if_its_token_is_valid(site: Website) -> None:
