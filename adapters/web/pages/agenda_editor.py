@@ -19,7 +19,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.chat.asgi import RequestRejected
-from adapters.web import forms, session
+from adapters.web import forms, session, unsent_forms
 from adapters.web.answers import Answer
 from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.pages.meeting import build_page
@@ -52,9 +52,10 @@ async def _handle_form(site: Site, request: HttpRequest) -> Response:
     fields_to_redisplay = {name: truncate_refused_text(text) for name, text in agenda_fields.items()}
     editor_path = _EDITOR_PATH.format(number=number)
     l10n = visit.l10n
-    if visit.session is None:
+    if await unsent_forms.is_author_signed_out(site, visit, form):
         reason = l10n.words("You have been signed out. Keep this page open and sign in again.")
-        return await _render_retry_page(site, visit, number, UnsavedAgenda(fields_to_redisplay, reason), 401)
+        unsaved = UnsavedAgenda(fields_to_redisplay, reason)
+        return await _render_retry_page(site, visit, number, unsaved, 401, form.get("token", ""))
     if not visit.can_chair:
         raise RequestRejected(403, "only the chair and the secretariat change an agenda here")
     visit = replace(visit, return_path=editor_path)
@@ -115,11 +116,14 @@ async def _render_editor_again(
 
 
 async def _render_retry_page(
-    site: Site, visit: Visit, number: int, unsaved: UnsavedAgenda, status: int
+    site: Site, visit: Visit, number: int, unsaved: UnsavedAgenda, status: int, old_token: str = ""
 ) -> Response:
-    """Renders a page that shows only the titles that the writer sent, and can submit the form again."""
+    """Renders a page that shows only the titles that the writer sent, and can submit the form again.
+
+    While the writer is signed out, the form keeps its `old_token`, which names them as its author.
+    """
     # The input for an item's title is named "t" and the row's key, such as "t7".
     titles = [text for name, text in unsaved.fields.items() if name.startswith("t") and text.strip()]
-    page = {"number": number, "unsaved": unsaved, "titles": titles}
+    page = {"number": number, "unsaved": unsaved, "titles": titles, "token": old_token}
     renderer = site.make_renderer(visit, needs_forms=True)
     return await site.render_response(visit, "unsaved_agenda.html", renderer, status=status, page=page)

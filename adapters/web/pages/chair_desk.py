@@ -16,7 +16,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from adapters.chat.asgi import RequestRejected
-from adapters.web import forms, session
+from adapters.web import forms, session, unsent_forms
 from adapters.web.parts.chair_desk import build_notes
 from adapters.web.site import Site
 from adapters.web.submissions import run_and_respond
@@ -57,12 +57,16 @@ class Notes:
 
 
 class NotSaved(Exception):
-    """The notes could not be saved. The writer gets them back with the `reason` and the HTTP `status`."""
+    """The notes could not be saved. The writer gets them back with the `reason` and the HTTP `status`.
 
-    def __init__(self, status: int, reason: str) -> None:
+    While the writer is signed out, the form keeps its `old_token`, which names them as its author.
+    """
+
+    def __init__(self, status: int, reason: str, old_token: str = "") -> None:
         super().__init__(reason)
         self.status = status
         self.reason = reason
+        self.old_token = old_token
 
 
 def routes(site: Site) -> list[Route]:
@@ -78,7 +82,7 @@ async def _handle_form(site: Site, request: HttpRequest) -> Response:
     notes = Notes.from_form(form)
     is_autosave = "script" in form
     try:
-        _check_sender(form, visit)
+        await _check_sender(site, form, visit)
         if notes.is_changed or is_autosave:
             await _save_notes(site, visit, notes, forms.build_idempotency_key(form))
     except NotSaved as failure:
@@ -98,14 +102,15 @@ async def _handle_form(site: Site, request: HttpRequest) -> Response:
     return await run_and_respond(site, request, replace(visit, return_path=return_path), command_request)
 
 
-def _check_sender(form: Mapping[str, str], visit: Visit) -> None:
-    """Raises `NotSaved` if the sender is signed out.
+async def _check_sender(site: Site, form: Mapping[str, str], visit: Visit) -> None:
+    """Raises `NotSaved` if the form's author is signed out, even if somebody else is signed in.
 
     It does the same if the form's CSRF token does not match their session.
     """
     l10n = visit.l10n
-    if visit.session is None:
-        raise NotSaved(401, l10n.words("You have been signed out. Keep this page open and sign in again."))
+    if await unsent_forms.is_author_signed_out(site, visit, form):
+        reason = l10n.words("You have been signed out. Keep this page open and sign in again.")
+        raise NotSaved(401, reason, old_token=form.get("token", ""))
     try:
         session.check_csrf_token(form.get("token", ""), visit.token)
     except RequestRejected as error:  # the page was loaded before its reader signed in again
@@ -149,6 +154,6 @@ async def _render_retry_page(
     if not notes.is_changed:
         return site.redirect(desk_path if visit.session else f"/sign-in?to={desk_path}")
     fields = {name: truncate_refused_text(text) for name, text in asdict(notes).items()}
-    page = fields | {"desk": desk_path, "reason": failure.reason}
+    page = fields | {"desk": desk_path, "reason": failure.reason, "token": failure.old_token}
     renderer = site.make_renderer(visit, needs_forms=True)
     return await site.render_response(visit, "unsaved_notes.html", renderer, status=failure.status, page=page)

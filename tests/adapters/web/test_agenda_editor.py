@@ -205,6 +205,21 @@ def test_a_form_survives_the_end_of_its_session(editor: Editor) -> None:
     assert editor.titles(2) == ["Fuel", OTHER]
 
 
+def test_the_next_person_on_the_browser_cannot_take_over_an_unsaved_agenda(editor: Editor) -> None:
+    page = editor.open()
+    editor.browser.cookies.clear()
+    held = editor.send(page, editor.new(2, "Fuel"))
+
+    editor.site.sign_in(editor.browser, CHAIR)
+    held = editor.send(editor.send(held, {}), {})
+    assert "You have been signed out" in held.text
+    assert editor.titles(2) == [OTHER]
+
+    editor.site.sign_in(editor.browser, SECRETARY)
+    editor.send(editor.send(held, {}), {})
+    assert editor.titles(2) == ["Fuel", OTHER]
+
+
 def test_a_proposal_is_accepted_in_its_row_and_a_prepared_vote_needs_no_acceptance(editor: Editor) -> None:
     browser = editor.browser
     editor.site.member(DELEGATE).says("item “Customs delays”")

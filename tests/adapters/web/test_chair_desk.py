@@ -201,6 +201,21 @@ def test_notes_come_back_after_the_end_of_a_sign_in(hall: Website, chair: Browse
     assert list_notes(hall) == ["Still here."]
 
 
+def test_the_next_person_on_the_browser_cannot_take_over_unsaved_notes(hall: Website, chair: Browser) -> None:
+    page = chair.get(PAGE)
+    chair.cookies.clear()
+    held = write(chair, page, "Still here.")
+
+    hall.sign_in(chair, SECRETARY)
+    held = chair.press(chair.press(held, "Save notes"), "Save notes")
+    assert held.status == 401  # after 403, the page's script would send the notes with a new token
+    assert list_notes(hall) == []
+
+    hall.sign_in(chair, CHAIR)
+    chair.press(chair.press(held, "Save notes"), "Save notes")
+    assert list_notes(hall) == ["Still here."]
+
+
 def test_many_saves_leave_one_version_and_reach_the_minutes_with_their_shape(
     hall: Website, chair: Browser
 ) -> None:
