@@ -9,12 +9,14 @@ encrypted until the count.
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import Select, Table, bindparam, delete, exists, func, insert, select, update
+from sqlalchemy import ColumnElement, Select, Table, bindparam, delete, exists, func, insert, select, update
 
 from bot.domain.people.delegations import Rank
-from bot.domain.votes.votes import NO_VOTER_ID, Ballot, VoteState
+from bot.domain.profiles import Secrecy
+from bot.domain.votes.history import StepKind
+from bot.domain.votes.votes import NO_VOTER_ID, Ballot, Vote, VoteState
 from bot.ports.votes import Turnout
-from store.schema.votes import ballots, counted, recusals, rolls, superseded, votes
+from store.schema.votes import ballots, counted, recusals, rolls, steps, superseded, votes
 from store.statements.subject import Subject
 
 
@@ -57,7 +59,7 @@ class Ballots(Subject):
     def count_turnout(self, vote_id: int) -> Turnout:
         """Returns how many units have voted, are eligible, and have recused themselves."""
         row = self._sql.row(_select_turnout, vote=vote_id)
-        return Turnout(row.cast, row.roll - row.recused, row.recused)
+        return Turnout(row.cast, row.roll - row.recused - row.merged, row.recused)
 
     def is_awaited(self, unit: str) -> bool:
         """Whether an open vote still waits for the ballot of this unit."""
@@ -65,11 +67,27 @@ class Ballots(Subject):
 
     def recuse(self, vote_id: int, unit: str, member_id: int) -> None:
         """Recuses a unit from the vote, and moves its ballots to `superseded`. This is idempotent."""
+        self._withdraw(vote_id, unit)
+        self._sql.insert_if_new(recusals, vote_id=vote_id, unit=unit, member_id=member_id, at=self._sql.now)
+
+    def supersede_place(self, vote: Vote, unit: str, kept_unit: str) -> None:
+        """Turns all ballots of `unit` into superseded ballots of `kept_unit`, which has the same voter.
+
+        Otherwise that voter would be refused for having voted for another unit.
+        """
+        self._withdraw(vote.id, unit)
+        moving = update(superseded).filter_by(vote_id=vote.id, unit=unit).values(unit=kept_unit)
+        if vote.rule.secrecy is Secrecy.SEALED:
+            # A sealed choice can only be decrypted for its own unit. A ballot without an account is never
+            # decrypted to recognise a repeated press.
+            moving = moving.values(identity_id=NO_VOTER_ID)
+        self._sql.execute(moving)
+
+    def _withdraw(self, vote_id: int, unit: str) -> None:
         of_unit = ballots.c.vote_id == vote_id, ballots.c.unit == unit
         withdrawn_ballots = select(ballots).where(*of_unit).order_by(ballots.c.rank.desc())
         self._sql.execute(insert(superseded).from_select(ballots.columns.keys(), withdrawn_ballots))
         self._sql.execute(delete(ballots).where(*of_unit))
-        self._sql.insert_if_new(recusals, vote_id=vote_id, unit=unit, member_id=member_id, at=self._sql.now)
 
     def list_recused_units(self, vote_id: int) -> frozenset[str]:
         return frozenset(row.unit for row in self._sql.rows(_select_recused_units, vote=vote_id))
@@ -154,13 +172,15 @@ def _select_awaiting_vote() -> Select[Any]:
 
 
 def _select_turnout() -> Select[Any]:
-    """Counts ballots and units. Recused units have no ballots, so the query need not exclude them."""
+    """Counts ballots and units. Recused and merged units have no ballots, so none need be excluded."""
 
-    def count(column: Any, table: Table) -> Any:  # noqa: ANN401 - SQL
-        return select(func.count(column)).where(table.c.vote_id == bindparam("vote")).scalar_subquery()
+    def count(column: Any, table: Table, *conditions: ColumnElement[bool]) -> Any:  # noqa: ANN401 - SQL
+        of_vote = table.c.vote_id == bindparam("vote")
+        return select(func.count(column)).where(of_vote, *conditions).scalar_subquery()
 
     return select(
         count(ballots.c.unit.distinct(), ballots).label("cast"),
         count(rolls.c.unit, rolls).label("roll"),
         count(recusals.c.unit, recusals).label("recused"),
+        count(steps.c.unit, steps, steps.c.kind == StepKind.MERGED.value).label("merged"),
     )

@@ -13,6 +13,7 @@ from typing import Any
 from sqlalchemy import Select, bindparam, select, update
 
 from bot.domain.votes.history import Step, StepKind
+from bot.domain.votes.places import MergedPlaces, read_merged_places
 from bot.ports.votes import RandomDrawSeed
 from store.schema.votes import lots, reruns, steps
 from store.statements.subject import Subject, cached_read
@@ -38,8 +39,12 @@ class VoteHistory(Subject):
 
     def steps(self, vote_id: int) -> Sequence[Step]:
         """Returns the steps of a vote, oldest first."""
-        rows = self._sql.rows(_select_steps, vote=vote_id)
-        return [Step(StepKind(row.kind), row.at, row.member_id, row.unit, row.reason) for row in rows]
+        return [_read_step(row) for row in self._sql.rows(_select_steps, vote=vote_id)]
+
+    @cached_read
+    def read_merged_places(self, vote_id: int) -> MergedPlaces:
+        """Returns what merges of profiles have changed on the vote's roll."""
+        return read_merged_places(map(_read_step, self._sql.rows(_select_merge_steps, vote=vote_id)))
 
     def add_rerun(self, vote_id: int, rerun_id: int) -> None:
         """Links a vote to its rerun. The table's primary key allows only one."""
@@ -70,12 +75,21 @@ class VoteHistory(Subject):
         return None if row is None else RandomDrawSeed(row.committed, row.entered)
 
 
+def _read_step(row: Any) -> Step:  # noqa: ANN401 - a row
+    return Step(StepKind(row.kind), row.at, row.member_id, row.unit, row.reason)
+
+
 def _select_original() -> Select[Any]:
     return select(reruns.c.vote_id).where(reruns.c.rerun_id == bindparam("vote"))
 
 
 def _select_steps() -> Select[Any]:
     return select(steps).where(steps.c.vote_id == bindparam("vote")).order_by(steps.c.id)
+
+
+def _select_merge_steps() -> Select[Any]:
+    is_merge = (steps.c.kind == StepKind.MERGED.value) | (steps.c.kind == StepKind.INHERITED.value)
+    return _select_steps().where(is_merge)
 
 
 def _select_draw_numbers() -> Select[Any]:

@@ -15,11 +15,12 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.attendance import list_departed, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
-from bot.domain.people.delegations import organisation_unit, read_unit_id
+from bot.domain.people.delegations import read_unit_id
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.hall import find_current_session_id, list_present_now
 from bot.facts.meetings import list_votes_held
+from bot.facts.votes import list_excluded_units, map_organisation_units
 from bot.ports import Transaction
 
 
@@ -93,8 +94,8 @@ def _find_session_at(tx: Transaction, meeting: Meeting, at: datetime) -> Session
 
 
 def read_entry_limit(tx: Transaction, vote: Vote, meeting: Meeting, secretary_id: int) -> EntryLimit:
-    eligible = frozenset(vote.rule.units) - tx.ballots.list_recused_units(vote.id)
-    present = _to_units(list_present_now(tx, meeting)) & eligible
+    eligible = frozenset(vote.rule.units) - list_excluded_units(tx, vote)
+    present = _to_units(tx, vote, list_present_now(tx, meeting)) & eligible
     ballots = tx.ballots.list_current(vote.id)
     voted = frozenset(ballot.unit for ballot in ballots if not ballot.is_recorded)
     confirmed = voted | _list_confirmed_present(tx, vote, meeting)
@@ -120,7 +121,7 @@ def _list_confirmed_present(tx: Transaction, vote: Vote, meeting: Meeting) -> fr
     session_marks = (mark for mark in marks if mark.session_id == session_id)
     # `said_by` is who entered the mark, so it is the same as `member_id` if they checked in themselves.
     trusted_marks = [mark for mark in session_marks if mark.at <= opened_at or mark.member_id == mark.said_by]
-    return _to_units(list_present(trusted_marks) - list_departed(trusted_marks))
+    return _to_units(tx, vote, list_present(trusted_marks) - list_departed(trusted_marks))
 
 
 def _list_secretaries(tx: Transaction, vote: Vote, secretary_id: int) -> frozenset[str]:
@@ -128,8 +129,8 @@ def _list_secretaries(tx: Transaction, vote: Vote, secretary_id: int) -> frozens
     steps = (step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.RECORDED)
     member_ids = {secretary_id, *(step.member_id for step in steps if step.member_id)}
     members = tx.people.list_by_ids(member_ids)
-    return _to_units(member.organisation_id for member in members if member.organisation_id)
+    return _to_units(tx, vote, (member.organisation_id for member in members if member.organisation_id))
 
 
-def _to_units(organisation_ids: Iterable[int]) -> frozenset[str]:
-    return frozenset(map(organisation_unit, organisation_ids))
+def _to_units(tx: Transaction, vote: Vote, organisation_ids: Iterable[int]) -> frozenset[str]:
+    return frozenset(map_organisation_units(tx, vote, organisation_ids).values())

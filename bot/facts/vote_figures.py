@@ -5,21 +5,20 @@ of units. The ballot of a unit's delegate counts, and the alternate's only if th
 can recuse itself because of a conflict of interest. A consensus call has no ballots, and so no figures.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Mapping
 from functools import lru_cache
 
 from bot.domain.counting.figures import ChoiceCounts, Circumstances, Figures, count_figures
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import list_present
-from bot.domain.people.organisations import Organisation
 from bot.domain.profiles import Base, Kind, QuorumOf, Secrecy
 from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.history import Withdrawals, awaits_random_draw, read_withdrawals
-from bot.domain.votes.rolls import as_unit, find_top_organisation
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Ballot, Disclosure, Vote, determine_disclosure
 from bot.facts.hall import list_leavers_before_vote, list_meeting_voters
 from bot.facts.meetings import read_meeting
+from bot.facts.votes import list_excluded_units, map_organisation_units
 from bot.ports import Transaction
 from bot.ports.record import VOTE_CLOSED_EVENT
 
@@ -75,12 +74,12 @@ def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
 
 def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
     """Returns what a count depends on besides the rule and the choices."""
-    recused = tx.ballots.list_recused_units(vote.id)
     # The random numbers that break a tie, once they have been drawn.
     draw = tx.vote_history.find_draw_numbers(vote.id)
     return Circumstances(
-        recused=len(recused),
-        present=_count_present(tx, vote, recused),
+        recused=len(tx.ballots.list_recused_units(vote.id)),
+        merged=len(tx.vote_history.read_merged_places(vote.id).removed),
+        present=_count_present(tx, vote),
         draw_numbers=draw.numbers if draw else (),
         withdrawals=find_withdrawals(tx, vote),
     )
@@ -92,8 +91,8 @@ def find_withdrawals(tx: Transaction, vote: Vote) -> Withdrawals:
     return read_withdrawals(steps)
 
 
-def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int:
-    """Counts the units on the roll that were at the meeting before the close, except the recused ones.
+def _count_present(tx: Transaction, vote: Vote) -> int:
+    """Counts the units on the roll that were at the meeting before the close, except the excluded ones.
 
     If the quorum or the majority is a share of those present, a unit that votes during a session is present
     too. A unit that had left before the vote opened is never present.
@@ -112,12 +111,5 @@ def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int
                 if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
                     return int(event.payload["present"])
     present -= list_leavers_before_vote(tx, read_meeting(tx, vote.meeting_id), vote)
-    present_units = _find_units(present, tx.organisations.by_id())
-    return len(present_units.intersection(vote.rule.units).difference(recused))
-
-
-def _find_units(organisation_ids: Iterable[int], by_id: Mapping[int, Organisation]) -> frozenset[str]:
-    """Returns the ids of the voting units to which these organisations belong."""
-    return frozenset(
-        as_unit(find_top_organisation(organisation_id, by_id)).id for organisation_id in organisation_ids
-    )
+    present_units = set(map_organisation_units(tx, vote, present).values())
+    return len(present_units.intersection(vote.rule.units) - list_excluded_units(tx, vote))

@@ -11,7 +11,7 @@ casts none. A unit can recuse itself because of a conflict of interest.
 A consensus call is a vote without ballots, which is agreed unless a unit objects.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, timedelta
 
 from bot.domain.expecting import expect
@@ -128,9 +128,28 @@ def count_voting_members(tx: Transaction) -> int:
 
 
 def list_units_without_ballot(tx: Transaction, vote: Vote) -> list[Unit]:
-    """Returns the units on the roll that have not voted and are not recused."""
-    answered = tx.ballots.list_units_that_voted(vote.id) | tx.ballots.list_recused_units(vote.id)
+    """Returns the units on the roll that have not voted and are not excluded."""
+    answered = tx.ballots.list_units_that_voted(vote.id) | list_excluded_units(tx, vote)
     return [unit for unit in tx.rolls.of_vote(vote.id) if unit.id not in answered]
+
+
+def list_excluded_units(tx: Transaction, vote: Vote) -> frozenset[str]:
+    """Returns the units on the roll that do not count: they are recused, or a merge has removed them."""
+    return tx.ballots.list_recused_units(vote.id) | tx.vote_history.read_merged_places(vote.id).removed
+
+
+def map_organisation_units(tx: Transaction, vote: Vote, organisation_ids: Iterable[int]) -> dict[int, str]:
+    """Returns the id of the unit that votes for each of these organisations in this vote.
+
+    That is its topmost parent, or the place that a club's member has inherited in a merge of profiles.
+    """
+    organisations = tx.organisations.by_id()
+    inherited = tx.vote_history.read_merged_places(vote.id).inherited
+    return {
+        organisation_id: inherited.get(organisations[organisation_id].person_id or 0)
+        or organisation_unit(find_top_organisation(organisation_id, organisations).id)
+        for organisation_id in organisation_ids
+    }
 
 
 def is_unit_recused(tx: Transaction, vote: Vote, unit: Unit) -> bool:
@@ -147,8 +166,8 @@ def find_casting_unit(tx: Transaction, vote: Vote, member_id: int) -> tuple[Unit
 
 
 def find_silent_unit(tx: Transaction, vote: Vote, unit_id: str) -> Unit | None:
-    """Returns the unit with this id if it is on the roll, has not voted and is not recused."""
-    if tx.ballots.of_unit(vote.id, unit_id) or unit_id in tx.ballots.list_recused_units(vote.id):
+    """Returns the unit with this id if it is on the roll, has not voted and is not excluded."""
+    if tx.ballots.of_unit(vote.id, unit_id) or unit_id in list_excluded_units(tx, vote):
         return None
     return tx.rolls.get_unit(vote.id, unit_id)
 

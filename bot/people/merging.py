@@ -7,27 +7,30 @@ Plenary.
 from bot.domain.keys import Key
 from bot.domain.people.people import Member
 from bot.facts.closed_accounts import can_still_sign_in
-from bot.facts.merging import find_merging_obstacle, find_personal_vote
+from bot.facts.merging import find_merging_obstacle
 from bot.people.claims import finish_confirmation
 from bot.people.delegates import activate_pending_delegations
 from bot.people.enrolment import merge_personal_memberships
 from bot.ports import Transaction
+from bot.votes.merged_voters import keep_one_place, lock_places
 
 
 def merge_members(tx: Transaction, duplicate: Member, survivor: Member, actor_id: int) -> Member:
     """Merges `duplicate` into `survivor`, and returns the member who remains.
 
-    If `duplicate` is a voter in an open vote, `survivor` is merged into `duplicate` instead, because that
-    vote's list of voters is fixed. Raises `Refusal` if they belong to different organisations, or if both are
-    voters in open votes.
+    The person keeps one place in each open vote. Raises `Refusal` if the two belong to different
+    organisations.
     """
     if obstacle := find_merging_obstacle(tx, duplicate, survivor):
         raise obstacle
-    if find_personal_vote(tx, duplicate):
-        duplicate, survivor = survivor, duplicate
+    if actor_id == duplicate.id:
+        actor_id = survivor.id
+    places_by_vote = lock_places(tx, duplicate, survivor)
     if tx.community.is_club:
         merge_personal_memberships(tx, duplicate, survivor)
     tx.merge_members(duplicate.id, survivor.id)
+    for places in places_by_vote:
+        keep_one_place(tx, places, survivor.id, actor_id)
     tx.log.append(
         "accounts-linked", Key.MEMBER.of(survivor.id), {"kept": survivor.id, "gone": duplicate.id}, actor_id
     )

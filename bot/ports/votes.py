@@ -19,7 +19,7 @@ class Turnout:
 
     cast: int
     eligible: int
-    """The units on the roll, except those that have recused themselves."""
+    """The units on the roll, except those that have recused themselves or that a merge has removed."""
     recused: int = 0
 
 

@@ -16,6 +16,7 @@ from bot.domain.prompts.prompts import (
     list_send_times,
     schedule_reader,
 )
+from bot.domain.votes.history import StepKind
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import COUNTED_STATES, Unit, Vote, VoteState
 from bot.facts import votes as facts
@@ -171,13 +172,17 @@ class VoteReminder(BallotRequest, Reminder):
         if vote is None:
             return
         extended_at = find_last_extension(tx, vote)
+        # A member who has inherited a place in a merge was already asked through their other profile.
+        steps = tx.vote_history.steps(vote.id)
+        inherited_at = {step.unit: step.at for step in steps if step.kind is StepKind.INHERITED}
         silent_units = facts.list_units_without_ballot(tx, vote)
         tx.preload_people(silent_units)
         for unit in silent_units:
             # A delegate is asked from the opening, and an alternate usually only on the last day. A recipient
             # gets only the reminders that are due from `since` on.
             for member, asked_since in facts.list_voters(tx, vote, unit.id):
-                yield Recipient(member, cls(vote.id, unit.id), since=max(asked_since, extended_at))
+                since = max(asked_since, extended_at, inherited_at.get(unit.id, BEGINNING_OF_TIME))
+                yield Recipient(member, cls(vote.id, unit.id), since=since)
 
     @classmethod
     def can_nudge(cls, _tx: Transaction, _deadline: Deadline) -> bool:

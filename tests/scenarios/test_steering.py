@@ -141,17 +141,15 @@ def test_two_accounts_of_one_person_have_one_ballot(stage: Town, add_maintainers
     assert "You are voting on your own behalf." in person.says(f"why {number}")
 
 
-def test_two_people_on_a_roll_become_one_only_once_it_has_closed(
-    stage: Town, add_maintainers: AddPeople
-) -> None:
+def test_two_people_on_a_roll_become_one_while_it_is_open(stage: Town, add_maintainers: AddPeople) -> None:
     one, two = add_maintainers("slack", "slack", of=next(stage.organisations))
     number = _opens(stage, "“Rename the branch?” as charter")
     _links(two, one)
 
-    assert (
-        f"These two profiles cannot be merged yet, because each has its own ballot in vote {number}"
-        in one.presses("Yes, that is me")
-    )
+    one.presses("Yes, that is me")
+
+    assert "You voted No" in two.says(f"vote {number} no")
+    assert "1 of 1 have voted" in one.says(f"vote {number}")
 
 
 def test_a_mood_poll_shows_live_counts_and_is_not_binding(stage: Town, add_maintainers: AddPeople) -> None:

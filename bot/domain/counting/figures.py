@@ -114,11 +114,13 @@ class Circumstances:
     They are divided into those who did so `before` the winners were announced, and those who did so `after`
     that.
     """
+    merged: int = 0
+    """The number of units that were removed because they were a second profile of another voter."""
 
 
 def count_figures(rule: Rule, choices: ChoiceCounts, circumstances: Circumstances) -> Figures:
     """Counts the choices of a vote. It is not for consensus calls, which have no ballots."""
-    eligible = len(rule.units) - circumstances.recused
+    eligible = len(rule.units) - circumstances.recused - circumstances.merged
     if rule.kind is Kind.MOTION:
         answers = Counter(choices).elements()
         return tally_choices(answers, eligible, recused=circumstances.recused, present=circumstances.present)

@@ -2,9 +2,11 @@
 
 from collections.abc import Iterable, Iterator
 
+from bot.domain.people.delegations import read_unit_id
 from bot.domain.profiles import Body
 from bot.domain.votes.rolls import build_members_roll
 from bot.domain.votes.votes import Vote
+from bot.facts.votes import map_organisation_units
 from bot.meetings.cards.meetings import MAX_LISTED_NAMES
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -21,7 +23,8 @@ def render_latecomers(
     if vote.rule.body != Body.PLENARY:
         return
     units = build_members_roll(present_ids, tx.organisations.by_id())
-    if names := [unit.name for unit in units if unit.id not in vote.rule.units]:
+    places = map_organisation_units(tx, vote, (read_unit_id(unit.id) for unit in units))
+    if names := [unit.name for unit in units if places[read_unit_id(unit.id)] not in vote.rule.units]:
         yield l10n.text(
             "Vote {number} has already opened, so the following cannot take part: {names}.",
             Style.NOTICE,

@@ -78,7 +78,7 @@ def _describe_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     turnout = tx.ballots.count_turnout(vote.id)
     return join_sentences(
         *results.describe_turnout_sentences(turnout, l10n),
-        results.describe_entered_count(tx, vote, l10n),
+        results.describe_count_notes(tx, vote, l10n),
         describe_vote_quorum(vote, turnout.eligible, l10n),
         describe_required_majority(vote.rule, l10n),
         *describe_seat_changes(tx, vote, l10n),

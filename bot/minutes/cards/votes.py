@@ -167,7 +167,7 @@ def _describe_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         no=figures.no,
         abstain=figures.abstain,
     )
-    return join_sentences(outcome, results.describe_entered_count(tx, vote, l10n))
+    return join_sentences(outcome, results.describe_count_notes(tx, vote, l10n))
 
 
 def _name_outcome(vote: Vote, l10n: Localizer) -> str:

@@ -30,6 +30,8 @@ _STEP_LABELS = {
     history.StepKind.SCHEDULED: gettext_noop("scheduled to open with the meeting"),
     history.StepKind.OPENED: gettext_noop("opened"),
     history.StepKind.RECUSED: gettext_noop("{unit} recused (conflict of interest)"),
+    history.StepKind.MERGED: gettext_noop("{unit} removed from the voter list (duplicate profile)"),
+    history.StepKind.INHERITED: gettext_noop("voting rights of {unit} moved to the merged profile"),
     history.StepKind.RECORDED: gettext_noop("vote for {unit} recorded by the secretariat"),
     history.StepKind.VETOED: gettext_noop("vetoed by {unit}"),
     history.StepKind.OBJECTED: gettext_noop("{unit} objected"),

@@ -167,7 +167,8 @@ def describe_who_decides(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         return l10n.say("Question from {group}", group=group)
     if is_for_whole_club(tx, vote):
         # The roll is empty until the vote opens.
-        members = tx.rolls.count(vote.id) or count_voting_members(tx)
+        merged = tx.vote_history.read_merged_places(vote.id).removed
+        members = tx.rolls.count(vote.id) - len(merged) or count_voting_members(tx)
         return l10n.count("{count} member can vote", "All {count} members can vote", members)
     if vote.rule.roll is Roll.EVERYBODY:
         return l10n.say("All members can vote")

@@ -63,17 +63,17 @@ def render_result_body(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Ele
     """Renders the result of a counted vote, without repeating what `build_result_title` says.
 
     The title is enough for a motion that passed or was rejected, so it only gets notes: that it missed a
-    two-thirds majority, or how many ballots the secretariat entered for members. `render_winners` is empty
-    unless the vote is part of an election.
+    two-thirds majority, that the secretariat entered ballots, or that profiles were merged. `render_winners`
+    is empty unless the vote is part of an election.
     """
     figures = _find_figures(tx, vote)
-    entered_note = results.describe_entered_count(tx, vote, l10n)
+    count_notes = results.describe_count_notes(tx, vote, l10n)
     if figures is None or isinstance(figures, Contest):
         outcome = results.describe_count(tx, vote, l10n)
     elif vote.result in (Result.PASSED, Result.NOT_PASSED):
-        outcome = join_sentences(results.describe_missed_two_thirds(tx, vote, l10n), entered_note)
+        outcome = join_sentences(results.describe_missed_two_thirds(tx, vote, l10n), count_notes)
     else:
-        outcome = join_sentences(results.name_outcome(expect(vote.result), l10n), entered_note)
+        outcome = join_sentences(results.name_outcome(expect(vote.result), l10n), count_notes)
     summary = join_sentences(outcome, results.describe_challenge(tx, vote, l10n))
     body: list[Element] = [l10n.paragraph(*summary)] if summary else []
     body += results.render_outage_note(tx, vote, l10n)

@@ -8,12 +8,14 @@ the result to the record, the verifiable log in which ballots are entered.
 (`draw.committed`) with one that the chair enters.
 """
 
+from collections.abc import Sequence
+
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.random_draw import hash_commitment
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import BallotForm, Secrecy
 from bot.domain.votes.history import awaits_random_draw
-from bot.domain.votes.votes import Ballot, Vote
+from bot.domain.votes.votes import Ballot, Unit, Vote
 from bot.facts import vote_figures
 from bot.phrases import Cell, Localizer
 from bot.ports import Transaction
@@ -32,11 +34,13 @@ def render_result_sheet(
     With a `url` it links to the vote's web page, because chat platforms may cut the card short.
     """
     result_card = channel_message.render_result(tx, vote, l10n, url)
+    merged = tx.vote_history.read_merged_places(vote.id).removed
+    units = [unit for unit in tx.rolls.of_vote(vote.id) if unit.id not in merged]
     body = (
         *result_card.body,
         *render_arithmetic(tx, vote, l10n),
-        *_render_rule(vote, l10n),
-        *_render_roll(tx, vote, l10n),
+        *_render_rule(vote, len(units), l10n),
+        *_render_roll(tx, vote, units, l10n),
     )
     discussion = _render_discussion(tx, vote, l10n)
     proofs = _render_proofs(tx, vote, l10n) if has_proofs else []
@@ -57,17 +61,16 @@ def render_arithmetic(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Elem
     ]
 
 
-def _render_rule(vote: Vote, l10n: Localizer) -> list[Element]:
+def _render_rule(vote: Vote, voter_count: int, l10n: Localizer) -> list[Element]:
     return [
         l10n.text("Voting rules", Style.HEADING),
-        l10n.paragraph(*describe_rule(vote.rule, len(vote.rule.units), l10n)),
+        l10n.paragraph(*describe_rule(vote.rule, voter_count, l10n)),
         l10n.paragraph(*describe_secrecy(vote.rule, l10n), style=Style.MUTED),
     ]
 
 
-def _render_roll(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+def _render_roll(tx: Transaction, vote: Vote, units: Sequence[Unit], l10n: Localizer) -> list[Element]:
     """Lists how each unit voted. For a secret vote or a consensus call, it lists only their names."""
-    units = tx.rolls.of_vote(vote.id)
     if vote.rule.secrecy is not Secrecy.OPEN or vote.rule.kind.ballot_form is BallotForm.NOTHING:
         names = ", ".join(unit.name for unit in units)
         heading = l10n.text("Eligible voters ({count})", Style.HEADING, count=len(units))

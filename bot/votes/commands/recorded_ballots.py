@@ -28,10 +28,9 @@ from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.receipts import create_nonce
-from bot.domain.votes.rolls import as_unit
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import NO_VOTER_ID, Ballot, Unit, Vote, VoteState
-from bot.facts.votes import find_counting_ballot, find_voting_unit, lock_vote
+from bot.facts.votes import find_counting_ballot, find_voting_unit, lock_vote, map_organisation_units
 from bot.notifications.audience import Recipient, list_reached_ids
 from bot.notifications.notification import Notification
 from bot.requests import Args, Reply
@@ -96,11 +95,9 @@ def _list_members(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
     now.
     """
     enterable_unit_ids = require_entry_limit(ctx, vote).list_enterable()
-    names = [
-        organisation.name
-        for organisation in ctx.tx.organisations.all_listed()
-        if as_unit(organisation).id in enterable_unit_ids
-    ]
+    listed = ctx.tx.organisations.all_listed()
+    unit_ids = map_organisation_units(ctx.tx, vote, (organisation.id for organisation in listed))
+    names = [organisation.name for organisation in listed if unit_ids[organisation.id] in enterable_unit_ids]
     return [(name, name) for name in names]
 
 
@@ -273,12 +270,12 @@ def _find_unit(ctx: Context, vote: Vote) -> Unit:
     Refuses if that unit cannot take part in the vote.
     """
     organisation = expect(ctx.organisation())
-    top_unit = find_voting_unit(ctx.tx, organisation.id)
-    unit = ctx.tx.rolls.get_unit(vote.id, top_unit.id)
-    if unit is None:
+    unit_id = map_organisation_units(ctx.tx, vote, [organisation.id])[organisation.id]
+    unit = ctx.tx.rolls.get_unit(vote.id, unit_id)
+    if unit is None or unit_id in ctx.tx.vote_history.read_merged_places(vote.id).removed:
         raise Refusal(
             "{organisation} is not eligible to take part in vote {number}.",
-            organisation=top_unit.name,
+            organisation=find_voting_unit(ctx.tx, organisation.id).name,
             number=vote.id,
         )
     if unit.id in ctx.tx.ballots.list_recused_units(vote.id):
