@@ -40,6 +40,7 @@ from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.groups import list_groups_of
 from bot.facts.hall import list_present_now
 from bot.facts.meetings import find_current_meeting
+from bot.facts.vote_lookalikes import drop_second_profiles
 from bot.ports import Transaction
 from bot.views import Person, Span, Strong
 
@@ -121,10 +122,11 @@ def find_predecessor(tx: Transaction, vote: Vote, ballot: Ballot) -> Member | No
 def count_voting_members(tx: Transaction) -> int:
     """Returns how many units could vote if all members were asked now.
 
-    Club members who are locked out, because their account was closed, do not count.
+    Club members who are locked out, because their account was closed, do not count. Lookalikes count once.
     """
-    unit_ids = {unit.id for unit in list_plenary_units(tx, Roll.EVERYBODY, meeting_id=None)}
-    return len(unit_ids - list_locked_out_units(tx))
+    locked_out = list_locked_out_units(tx)
+    units = list_plenary_units(tx, Roll.EVERYBODY, meeting_id=None)
+    return len(drop_second_profiles(tx, [unit for unit in units if unit.id not in locked_out]))
 
 
 def list_units_without_ballot(tx: Transaction, vote: Vote) -> list[Unit]:

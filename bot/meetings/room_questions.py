@@ -40,6 +40,7 @@ from bot.requests import Args, Reply
 from bot.views import Button, Strong, Style, Text, join_sentences
 from bot.votes.new_votes import find_usual_profile, list_group_profiles
 from bot.votes.reach import render_draft_reach
+from bot.votes.second_profiles import render_second_profiles
 from bot.votes.two_thirds import TWO_THIRDS_PARAM
 from bot.votes.voter_rolls import list_eligible_units
 
@@ -79,6 +80,7 @@ def preview_room_question(ctx: Context, question: RoomQuestion) -> Proposal | Re
     if not units:
         return _offer_alternatives(ctx, question, l10n.words("No one is marked as present"))
     names = l10n.join_some([unit.name for unit in units[:MAX_NAMED_VOTERS]], len(units))
+    draft = _build_unsaved_draft(ctx, question)
     return Proposal(
         l10n.count_words(
             "Send the question to {count} voter?", "Send the question to {count} voters?", len(units)
@@ -86,8 +88,9 @@ def preview_room_question(ctx: Context, question: RoomQuestion) -> Proposal | Re
         (
             *_quote_question(question, l10n),
             l10n.text("The question will be sent to {names}.", names=names),
+            *render_second_profiles(ctx.tx, draft, ctx.actor, l10n),
             # This line appears only if Plenary cannot reach some of the voters.
-            render_draft_reach(ctx, _build_unsaved_draft(ctx, question), units, is_short=True),
+            render_draft_reach(ctx, draft, units, is_short=True),
             _offer_roll_call(ctx, question, Style.NORMAL),
         ),
         l10n.words("Open voting"),

@@ -51,6 +51,7 @@ from bot.votes.lookup import can_be_added_to_agenda, is_private_draft, may_chang
 from bot.votes.missing_file import render_missing_file_warning
 from bot.votes.opening import find_opening_obstacle
 from bot.votes.reach import render_draft_reach
+from bot.votes.second_profiles import render_second_profiles
 from bot.votes.switching import find_switch_obstacle
 from bot.votes.voter_rolls import build_roll, list_units_without_voter
 
@@ -206,7 +207,9 @@ def preview_draft(
         description = drafts.render_draft(tx, vote, units, units_without_voter, l10n, ctx.url)
     buttons.append(ctx.button("Discard", "discard", number, style=Style.MUTED))
 
-    card = l10n.card(title, *notices, *description, *notes, *buttons)
+    card = l10n.card(
+        title, *notices, *description, *notes, *buttons, *render_second_profiles(tx, vote, ctx.actor, l10n)
+    )
     # `asks` lets a typed “yes” or “no” answer the card. With `is_step`, a button's result replaces the card.
     return Reply(replace(card, asks=Asks(no=NEVER_MIND_BUTTON), is_step=True))
 

@@ -23,6 +23,7 @@ from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
 from bot.requests import Reply
 from bot.votes.lookup import refuse_outdated_stamp
+from bot.votes.second_profiles import find_second_profile_refusal
 
 
 def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
@@ -102,6 +103,8 @@ def ask_for_organisation(ctx: Context) -> Reply:
 
 def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
     """Returns the most specific explanation of why the sender cannot vote in this vote."""
+    if refusal := find_second_profile_refusal(ctx.tx, vote, ctx.member.id):
+        return refusal
     if ctx.member.has_only_seat:  # they hold a seat, but belong to no organisation
         return _build_roll_refusal(vote)
     if ctx.member.organisation_id is None:

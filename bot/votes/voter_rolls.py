@@ -21,13 +21,23 @@ from bot.domain.votes.votes import Unit, Vote
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.elections import find_constituency
 from bot.facts.standing import list_inactive_organisations
+from bot.facts.vote_lookalikes import SecondProfile, drop_second_profiles, find_second_profiles
 from bot.facts.votes import list_plenary_units
 from bot.ports import Transaction
 
 
 def build_roll(tx: Transaction, vote: Vote, profile: Profile) -> tuple[Unit, ...]:
     """Returns the roll that the vote would have if it opened now."""
-    units = list_eligible_units(tx, vote.group_id, vote.meeting_id, profile)
+    return drop_second_profiles(tx, _list_units_of_vote(tx, vote, profile))
+
+
+def list_second_profiles(tx: Transaction, vote: Vote, profile: Profile) -> list[SecondProfile]:
+    """Returns the members whom `build_roll` leaves out, because they may be the same person as a voter."""
+    return find_second_profiles(tx, _list_units_of_vote(tx, vote, profile))
+
+
+def _list_units_of_vote(tx: Transaction, vote: Vote, profile: Profile) -> tuple[Unit, ...]:
+    units = _list_units_with_lookalikes(tx, vote.group_id, vote.meeting_id, profile)
     if profile.body in (Body.PERSONS, Body.SEATS):
         return units
     return _limit_to_electorate(tx, vote, units, tx.organisations.by_id())
@@ -37,6 +47,12 @@ def list_eligible_units(
     tx: Transaction, group_id: int, meeting_id: int | None, profile: Profile
 ) -> tuple[Unit, ...]:
     """Returns the units that could vote now under this profile."""
+    return drop_second_profiles(tx, _list_units_with_lookalikes(tx, group_id, meeting_id, profile))
+
+
+def _list_units_with_lookalikes(
+    tx: Transaction, group_id: int, meeting_id: int | None, profile: Profile
+) -> tuple[Unit, ...]:
     if profile.body is Body.PLENARY:
         units = list_plenary_units(tx, profile.roll, meeting_id)
     elif profile.body is Body.SEATS:
@@ -52,7 +68,7 @@ def list_group_units(tx: Transaction, group_id: int) -> tuple[Unit, ...]:
     """Returns the roll that a group's vote would have under its usual rules, if it opened now."""
     profiles = (profile for profile in tx.community.profiles if profile.body in (Body.GROUP, Body.PERSONS))
     usual_profile = next(profiles, None)
-    return _build_group_roll(tx, group_id, usual_profile) if usual_profile else ()
+    return drop_second_profiles(tx, _build_group_roll(tx, group_id, usual_profile)) if usual_profile else ()
 
 
 def _build_group_roll(tx: Transaction, group_id: int, profile: Profile) -> tuple[Unit, ...]:

@@ -12,7 +12,6 @@ from adapters.encryption.signer import Signer
 from adapters.formats.record import files
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
-from bot.domain.people.people import Member
 from bot.domain.votes.votes import VoteState
 from bot.facts.vote_figures import find_circumstances
 from bot.facts.votes import read_consensus_call, read_vote
@@ -23,26 +22,25 @@ from bot.requests import split_command
 from bot.views import plain
 from bot.votes.cards.questions import describe_who_decides
 from manifest import verify
-from tests.rigs.makers import FILE, Makers
-from tests.rigs.office import WORDS, Office
+from tests.rigs.makers import Makers
+from tests.rigs.office import WORDS
 from tests.rigs.outgoing import deliver
 from tests.rigs.timely import Timely
+from tests.votes.two_profiles import (
+    ALL_KINDS,
+    CLUB_FILE,
+    MOTION,
+    PERSONAL,
+    SEALED,
+    add_profile,
+    count,
+    find,
+    merge,
+    vote,
+)
 
 SIGNER = Signer(bytes(32))
 NOTE = "1 duplicate profile was merged during the vote, so that person was counted once."
-GROUPS = "groups:\n  woodwork: {name: Woodwork}\n  board: {kind: advisory, name: Board}"
-CLUB_FILE = f"""{FILE.replace("groups:", GROUPS)}
-seats:
-  trustee: {{body: board, name: Trustee, count: 3}}
-  president: {{body: board, name: President, chair: yes}}
-more_profiles:
-  by-person: {{name: By person, body: persons, joined_for: 0d}}
-  by-seat: {{name: By seat, body: seats}}
-"""
-MOTION = "plenary “Buy a kiln?”"
-SEALED = f"{MOTION} as plenary-secret-motion"
-PERSONAL = "woodwork “Buy a kiln?” as by-person"
-ALL_KINDS = pytest.mark.parametrize("motion", [MOTION, SEALED, PERSONAL], ids=["open", "sealed", "personal"])
 
 
 @pytest.fixture
@@ -53,34 +51,6 @@ def club(tmp_path: Path) -> Iterator[Makers]:
             makers.does(name, "join woodwork")
         add_profile(makers, "Quill")
         yield makers
-
-
-def add_profile(club: Makers, name: str) -> None:
-    club.member(name)
-    club.does(name, "join woodwork")
-
-
-def find(tx: Transaction, name: str) -> Member:
-    return next(member for member in tx.people.find_by_name(name) if member.name == name)
-
-
-def merge(office: Office, duplicate: str = "Quill", survivor: str = "Ana") -> None:
-    def run(tx: Transaction) -> None:
-        kept = find(tx, survivor)
-        assert merge_members(tx, find(tx, duplicate), kept, kept.id).id == kept.id
-
-    office.do(run)
-
-
-def vote(office: Timely, number: int, **choices: str) -> None:
-    for name, choice in choices.items():
-        office.later(minutes=1)
-        reply = office.agrees(name, office.asks(name, *split_command(f"vote {number} {choice}")))
-        assert not reply.refused, reply
-
-
-def count(office: Office, number: int) -> Turnout:
-    return office.do(lambda tx: tx.ballots.count_turnout(number))
 
 
 def read_verified_result(club: Makers, number: int) -> str:

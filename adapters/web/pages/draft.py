@@ -34,6 +34,7 @@ from bot.votes.lookup import can_be_added_to_agenda, has_vote_right, may_change_
 from bot.votes.missing_file import render_missing_file_warning
 from bot.votes.opening import find_opening_obstacle
 from bot.votes.reach import render_draft_reach
+from bot.votes.second_profiles import render_second_profiles_section
 from bot.votes.voter_rolls import build_roll, list_units_without_voter
 
 
@@ -104,7 +105,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
         "secrecy": describe_secrecy(vote.rule, l10n),
         "voters": [unit.name for unit in eligible_voters],
         "rules": describe_rule(vote.rule, len(eligible_voters), l10n),
-        "warnings": [part for part in remarks if _is_warning(part)],
+        "warnings": [*filter(_is_warning, remarks), *render_second_profiles_section(tx, vote, reader, l10n)],
         "remarks": [part for part in remarks if not _is_warning(part)],
         # If there is such a text, it replaces the button *Open voting*.
         "instead_of_opening": obstacle_text if may_open else drafts.render_who_opens(tx, vote, l10n),

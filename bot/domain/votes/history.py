@@ -26,6 +26,8 @@ class StepKind(StrEnum):
     DRAFTED = "drafted"
     SCHEDULED = "scheduled"
     OPENED = "opened"
+    LEFT_OUT = "left-out"
+    """The step's member was left off the roll, because they may be the same person as another voter."""
     RECUSED = "recused"
     MERGED = "merged"
     """A unit was removed from the roll, because it was a second profile of another voter."""

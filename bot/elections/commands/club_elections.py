@@ -14,7 +14,7 @@ from bot.commands.forms import build_form, open_other_form
 from bot.commands.referrals import refer_to_secretariat
 from bot.commands.registry import Router
 from bot.domain.elections.candidates import Candidate, Consent
-from bot.domain.elections.elections import IMMEDIATE_NOMINATION_PERIOD, ElectionState
+from bot.domain.elections.elections import IMMEDIATE_NOMINATION_PERIOD, Election, ElectionState
 from bot.domain.elections.seats import MAX_OFFICE_HOLDERS
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
@@ -35,11 +35,12 @@ from bot.elections.cards.elections import name_election
 from bot.elections.commands.elections import ELECTION_KEY_PARAM, require_election
 from bot.elections.offices import choose_or_create_seats, name_office
 from bot.elections.stages import end_nominations
-from bot.facts.elections import name_candidate
+from bot.facts.elections import list_current_votes, name_candidate
 from bot.facts.meetings import find_current_meeting
 from bot.phrases import gettext_noop
 from bot.requests import Args, Reply
 from bot.views import Form
+from bot.votes.second_profiles import render_second_profiles
 
 router = Router()
 
@@ -183,7 +184,7 @@ def close_nominations(ctx: Context) -> Reply:
         candidates = ctx.tx.elections.list_candidates(election.id)
         end_nominations(ctx.tx, election, ctx.localizers, ctx.seals, should_open=True)
         ctx.log("nominations-ended", Key.ELECTION.of(election.id))
-        _confirm_closing(ctx, candidates)
+        _confirm_closing(ctx, election, candidates)
         election = require_election(ctx)  # with its new state
     return ctx.show(
         name_election(ctx.tx, election, ctx.l10n),
@@ -191,7 +192,7 @@ def close_nominations(ctx: Context) -> Reply:
     )
 
 
-def _confirm_closing(ctx: Context, candidates: Sequence[Candidate]) -> None:
+def _confirm_closing(ctx: Context, election: Election, candidates: Sequence[Candidate]) -> None:
     """Asks the secretary if there are no candidates, or if some nominees have not answered.
 
     Asking rolls back the closing, and the question's button runs the command again.
@@ -203,12 +204,16 @@ def _confirm_closing(ctx: Context, candidates: Sequence[Candidate]) -> None:
     unanswered_names = [
         name_candidate(ctx.tx, nominee) for nominee in candidates if nominee.consent is Consent.ASKED
     ]
+    votes = list_current_votes(ctx.tx, election)[:1]
+    lookalikes = [
+        part for vote in votes for part in render_second_profiles(ctx.tx, vote, ctx.actor, ctx.l10n)
+    ]
     if unanswered_names:
         warning = ctx.l10n.text(
             "These nominees have not accepted yet, so they cannot be elected: {names}.",
             names=", ".join(unanswered_names),
         )
-        ctx.confirm(title, warning, yes=confirm_label)
+        ctx.confirm(title, warning, *lookalikes, yes=confirm_label)
     # In all other cases, the question is only asked if the command was guessed, or if many people would be
     # notified.
-    ctx.propose(title, yes=confirm_label)
+    ctx.propose(title, *lookalikes, yes=confirm_label)

@@ -44,6 +44,7 @@ from bot.votes.cards import consensus
 from bot.votes.cards.rule_descriptions import describe_voting_for
 from bot.votes.eligibility import find_category_refusal
 from bot.votes.lookup import require_visible_vote
+from bot.votes.second_profiles import find_second_profile_refusal
 
 router = Router()
 
@@ -279,6 +280,8 @@ def _explain_no_vote(ctx: Context, vote: Vote) -> list[Element]:
     """Explains why the reader cannot vote, or who votes for their organisation instead."""
     if ctx.member.organisation_id is None:
         return [_render_refusal(ctx, build_unconfirmed_refusal(ctx.tx, ctx.member.id))]
+    if refusal := find_second_profile_refusal(ctx.tx, vote, ctx.member.id):
+        return [_render_refusal(ctx, refusal)]
     # Somebody is barred if they are only an observer or a guest in the vote's group.
     if ctx.tx.voters.is_barred(vote, ctx.member.id):
         return [ctx.l10n.text("Observers and guests cannot vote in their group.")]

@@ -66,6 +66,7 @@ from bot.votes.cards.questions import describe_numbered_question
 from bot.votes.finality import certify_result
 from bot.votes.opening import open_vote
 from bot.votes.reach import find_vote_reach
+from bot.votes.second_profiles import render_second_profiles
 
 router = Router()
 STEP_PARAM = Param(
@@ -191,6 +192,7 @@ def _circulate(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.l10n.words("Send the minutes of {meeting} for review?", meeting=meeting),
         _render_review_period(ctx),
+        *render_second_profiles(ctx.tx, read_vote(ctx.tx, sent.calls[-1]), ctx.actor, ctx.l10n),
         *render_replaced_part_warnings(parse_content(sent.latest.content), ctx.l10n),
         cards.link_public_edition(meeting.id, ctx.l10n, ctx.url),
         yes=ctx.l10n.words("Send for review"),

@@ -29,6 +29,7 @@ _STEP_LABELS = {
     history.StepKind.DRAFTED: gettext_noop("drafted"),
     history.StepKind.SCHEDULED: gettext_noop("scheduled to open with the meeting"),
     history.StepKind.OPENED: gettext_noop("opened"),
+    history.StepKind.LEFT_OUT: gettext_noop("left off the voter list (possible duplicate profile)"),
     history.StepKind.RECUSED: gettext_noop("{unit} recused (conflict of interest)"),
     history.StepKind.MERGED: gettext_noop("{unit} removed from the voter list (duplicate profile)"),
     history.StepKind.INHERITED: gettext_noop("voting rights of {unit} moved to the merged profile"),
