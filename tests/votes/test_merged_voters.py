@@ -4,6 +4,8 @@ import asyncio
 import threading
 import time
 from collections.abc import Iterator
+from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -12,13 +14,15 @@ from adapters.encryption.signer import Signer
 from adapters.formats.record import files
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
-from bot.domain.votes.votes import VoteState
+from bot.domain.votes.ballots import CastOutcome
+from bot.domain.votes.stamps import format_stamped_number
+from bot.domain.votes.votes import Ballot, VoteState
 from bot.facts.vote_figures import find_circumstances
 from bot.facts.votes import read_consensus_call, read_vote
 from bot.people.merging import merge_members
 from bot.ports import Transaction
 from bot.ports.votes import Turnout
-from bot.requests import split_command
+from bot.requests import Args, split_command
 from bot.views import plain
 from bot.votes.cards.questions import describe_who_decides
 from manifest import verify
@@ -99,6 +103,20 @@ def test_both_accounts_change_the_one_ballot(club: Makers, motion: str, voters: 
         assert "recused" not in shown
     vote(club, number, Ben="yes", Cleo="yes", Dev="yes", Sam="yes")
     assert "5 for, 0 against" in read_verified_result(club, number)
+
+
+def test_a_press_from_the_removed_profile_changes_a_sealed_ballot(club: Makers) -> None:
+    """The platform's clock is ahead, so the press is compared with the account's superseded ballots."""
+    number = club.open_motion("Sam", SEALED)
+    vote(club, number, Quill="yes", Ana="yes")
+    merge(club)
+    club.asks("Quill", *split_command(f"vote {number}"))
+    args = Args.from_button(club.do(lambda tx: format_stamped_number(read_vote(tx, number))), "no")
+
+    reply = club.replies(replace(club.last, args=args, clicked_at=club.now + timedelta(seconds=5)))
+
+    assert not reply.refused
+    assert club.do(lambda tx: tx.ballots.count_including_superseded(number)) == 3
 
 
 def test_the_quorum_leaves_out_the_removed_place(club: Makers) -> None:
@@ -310,29 +328,34 @@ def test_an_organisation_keeps_its_vote_if_delegate_and_alternate_are_one_person
 
 @pytest.mark.parametrize("database_url", ["postgres"], indirect=True)
 @pytest.mark.parametrize("motion", [MOTION, PERSONAL], ids=["club", "personal"])
-def test_a_ballot_during_the_merge_is_not_counted_twice(
-    tmp_path: Path, database_url: str, motion: str
-) -> None:
+def test_a_ballot_during_the_merge_is_the_later_one(tmp_path: Path, database_url: str, motion: str) -> None:
     with Makers(tmp_path, CLUB_FILE, database_url) as club:
         club.member("Quill")
         for name in ("Ana", "Quill"):
             club.does(name, "join woodwork")
         number = club.open_motion("Sam", motion)
         vote(club, number, Ana="yes")
-        has_merged = threading.Event()
+        club.later(minutes=1)
+        has_cast = threading.Event()
 
-        def merge_slowly(tx: Transaction) -> None:
-            merge_members(tx, find(tx, "Quill"), find(tx, "Ana"), find(tx, "Sam").id)
-            has_merged.set()
+        def cast_slowly(tx: Transaction) -> None:
+            quill = find(tx, "Quill")
+            (account,) = tx.accounts.of_member(quill.id)
+            unit = expect(expect(tx.casting.read_facts(number, quill.id, account.id)).unit)
+            ballot = Ballot(unit.id, Rank.DELEGATE, "no", account.id, quill.id, tx.now)
+            tx.casting.cast(number, ballot, CastOutcome.COUNTED)
+            has_cast.set()
             time.sleep(0.5)
 
-        async def cast() -> None:
-            await asyncio.to_thread(has_merged.wait, 30)
-            await club.answer("Quill", *split_command(f"vote {number} no"))
+        async def merge_after_cast() -> None:
+            await asyncio.to_thread(has_cast.wait, 30)
+            await club.store.run(
+                lambda tx: merge_members(tx, find(tx, "Quill"), find(tx, "Ana"), find(tx, "Sam").id)
+            )
 
         async def run_both() -> None:
-            await asyncio.gather(club.store.run(merge_slowly), cast())
+            await asyncio.gather(club.store.run(cast_slowly), merge_after_cast())
 
         club.run(run_both())
 
-        assert count(club, number).cast == 1
+        assert club.do(lambda tx: tx.ballots.count_choices(number)) == {"no": 1}
