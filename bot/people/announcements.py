@@ -26,11 +26,11 @@ def announce_address(tx: Transaction, member: Member, address: str, agreed_from:
     _announce(tx, member, None, join_key("address", hash_text(address)[:8], tx.now), agreed_from)
 
 
-def welcome_accounts(tx: Transaction, member: Member, accounts: Iterable[Identity]) -> None:
-    """Tells the accounts that have waited that they are linked now."""
-    for account in _list_open(accounts):
+def welcome_accounts(tx: Transaction, newcomer: Member) -> None:
+    """Tells the accounts of a newcomer who has waited that they are linked."""
+    for account in _list_open(tx.accounts.of_member(newcomer.id)):
         key = join_key(AccountsJoined.name, account.id, tx.now)
-        AccountsJoined(member.id, account.id).send(tx, [member.id], key=key)
+        AccountsJoined(newcomer.id, account.id).send(tx, [newcomer.id], key=key)
 
 
 def _announce(

@@ -443,7 +443,9 @@ def _limit_accounts(tx: Transaction, member_id: int, *, only_secret_votes: bool 
 
 
 def may_show_code(tx: Transaction, person: Member) -> bool:
-    return not has_account(tx, person) or find_granted_invitation(tx, person.id) is not None
+    """Whether a secretary may have a code for this member: they have no account, or a granted invitation."""
+    is_granted = find_granted_invitation(tx, person.id) is not None
+    return person.organisation_id is not None and (is_granted or not has_account(tx, person))
 
 
 def issue_code(tx: Transaction, person: Member, secretary: Member) -> tuple[str, bool]:
@@ -452,7 +454,12 @@ def issue_code(tx: Transaction, person: Member, secretary: Member) -> tuple[str,
     had_code = tx.codes.revoke(
         "invitation", lambda payload: payload.get("member") == person.id and not payload.get("role")
     )
-    payload = {"name": person.name, "member": person.id, "issuer": secretary.id}
+    payload = {
+        "name": person.name,
+        "member": person.id,
+        "organisation": person.organisation_id,
+        "issuer": secretary.id,
+    }
     tx.codes.issue(code, "invitation", payload, tx.now + INVITATION_LIFETIME)
     tx.log.append("code-shown", Key.MEMBER.of(person.id), {"member": person.id}, secretary.id)
     return code, had_code
@@ -492,7 +499,7 @@ def find_invited(tx: Transaction, payload: CodePayload, sender: Member) -> Membe
         return sender
     if is_spent(tx, payload):
         raise Refusal(
-            "This code no longer works, because {person} already has an account.",
+            "This code no longer works, because {person} already has an account or has left.",
             person=payload["name"],
             remedy=phrase("If that is you, type {command} in that account.", command=command_hint("link")),
         )
@@ -503,7 +510,7 @@ def find_invited(tx: Transaction, payload: CodePayload, sender: Member) -> Membe
 
 
 def is_spent(tx: Transaction, payload: CodePayload) -> bool:
-    """Whether a code's person has got an account in another way, so that it would take their profile over."""
+    """Whether a code's person has left, or has got an account whose profile it would take over."""
     if payload.get("member") is None:
         return False
     invited = next(iter(tx.people.list_by_ids([payload["member"]])), None)
@@ -613,13 +620,13 @@ def _link_and_tell(
     )
     keeps_address = has_account(tx, survivor) and not has_account(tx, duplicate)
     announce_account(tx, survivor, duplicate, agreed_from)
-    new_accounts = [
-        a for a in tx.accounts.of_member(duplicate.id) if not agreed_from or a.id != agreed_from.id
-    ]
+    if duplicate.is_in_community:
+        announce_account(tx, duplicate, survivor, agreed_from)
+    else:
+        welcome_accounts(tx, duplicate)
     merged = _link(tx, duplicate, survivor, actor_id)
     if keeps_address:  # a secretary may have typed the other one, which would need the member's agreement
         tx.people.set(merged.id, mail=survivor.mail)
-    welcome_accounts(tx, merged, new_accounts)
     return tx.people.member(merged.id)
 
 

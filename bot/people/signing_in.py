@@ -38,6 +38,10 @@ def sign_in(tx: Transaction, code: str, hints: Hints) -> IdentityKey | None:
     return key
 
 
+def is_invitation_code(tx: Transaction, code: str) -> bool:
+    return tx.codes.peek(normalise_code(code), "invitation") is not None
+
+
 def _sign_in_by_link(tx: Transaction, payload: Mapping[str, Any], hints: Hints) -> IdentityKey | None:
     """Returns the browser account for a sign-in link.
 

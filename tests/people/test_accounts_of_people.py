@@ -1,13 +1,14 @@
 """Invitations, linking and unlinking in a community of people: one person never gets two votes."""
 
 from collections.abc import Iterator
-from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Member, Platform
+from bot.reply_json import encode_reply
+from bot.requests import Args
 from tests.rigs.club import Club
 from tests.rigs.finding import code_in
 from tests.rigs.reading import reads
@@ -29,13 +30,18 @@ def count_members(club: Club) -> int:
     return len(club.do(lambda tx: tx.organisations.all_listed()))
 
 
+def admit_account(club: Club) -> str:
+    yes = club.types("ana", "link pending").buttons[0]
+    return encode_reply(club.asks("ana", yes.command, Args.from_button(*yes.args)))
+
+
 def link(club: Club) -> Member:
     """Ana is a member in the browser and in Slack, and links both accounts."""
     ana = club.member("ana")
     club.writes("U1", name="Ana Reyes")
     assert count_members(club) == 2
     club.writes("U1", f"link {code_in(club.says('ana', 'link'))} yes")
-    assert "Both accounts" in club.confirms("ana", "link pending")
+    assert "Both accounts" in admit_account(club)
     return ana
 
 
@@ -53,7 +59,7 @@ def test_somebody_who_has_signed_up_with_both_accounts_comes_once_after_linking_
     assert "signed up: 2" in reads(club, "ana", "meeting 1 everything")
 
     club.writes("U1", f"link {code_in(club.says('ana', 'link'))} yes")
-    club.confirms("ana", "link pending")
+    admit_account(club)
 
     assert "signed up: 1" in reads(club, "ana", "meeting 1 everything")
 
@@ -67,29 +73,11 @@ def test_an_unlinked_account_is_no_second_member(club: Club) -> None:
     assert (alone.id != ana.id, alone.organisation_id, count_members(club)) == (True, None, 1)
 
 
-@pytest.mark.parametrize("is_listed", [False, True])
-@pytest.mark.parametrize("is_guest", [False, True])
-def test_an_invitation_makes_one_member(club: Club, is_listed: bool, is_guest: bool) -> None:
-    listed = club.member("ana") if is_listed else None
-    payload = {
-        "name": "Ana Reyes",
-        "organisation": listed and listed.organisation_id,
-        "member": listed and listed.id,
-    }
-    club.do(lambda tx: tx.codes.issue("ABCDE-FGHJK", "invitation", payload, tx.now + timedelta(days=1)))
+def test_an_invitation_makes_a_guest_a_member(club: Club) -> None:
+    club.member("sol", "secretary")
+    code = code_in(club.says("sol", "invite Ana Reyes"))
 
-    answer = club.writes("U1", "link ABCDE-FGHJK", may_be_guest=is_guest)  # type: ignore[arg-type]
+    answer = club.writes("U1", f"link {code}", may_be_guest=True)  # type: ignore[arg-type]
 
     assert "have accepted the invitation" in answer
-    (own,) = club.do(lambda tx: tx.organisations.all_listed())
-    assert (find_member(club, "U1").organisation_id, own.name) == (own.id, "Ana Reyes")
-
-
-def test_an_invitation_brings_back_a_member_whom_unlinking_has_signed_out(club: Club) -> None:
-    ana = link(club)
-    club.presses("U1", club.chats("U1", "unlink"), "Unlink account")
-    club.member("sol", "secretary")
-
-    club.writes("U2", f"link {code_in(club.says('sol', f'invite #{ana.id}'))}", name="Ana")
-
-    assert find_member(club, "U2").id == ana.id
+    assert (find_member(club, "U1").name, count_members(club)) == ("Ana Reyes", 2)

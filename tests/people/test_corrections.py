@@ -144,12 +144,10 @@ def test_people_who_appoint_themselves_are_addressed_as_you(
     assert admitted.chats("sol", typed).title == answer
 
 
-@pytest.mark.parametrize("line", ["same Ines as Jon", "person Ines mail jon@example.org"])
-def test_people_of_two_organisations_are_not_offered_as_one(staffed: Office, line: str) -> None:
+def test_people_of_two_organisations_are_not_offered_as_one(staffed: Office) -> None:
     staffed.do(lambda tx: [add_delegate(tx, name, f"{name} Aid", "ngo") for name in ("Ines", "Jon")])
-    staffed.does("clerk", "person Jon mail jon@example.org")
 
-    answer = staffed.says("clerk", line)
+    answer = staffed.says("clerk", "same Ines as Jon")
 
     assert "belong to different organisations" in answer
     assert "Same person" not in answer

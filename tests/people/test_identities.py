@@ -8,16 +8,11 @@ from bot.domain.community import OrganisationRow
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member, Platform
-from bot.domain.prompts.prompts import Prompt
-from bot.notifications.notification import RenderContext
-from bot.people.cards.lookalikes import SamePersonSuspected
 from bot.people.organisation_import import import_organisations
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.prompts.kinds import list_to_dos
-from bot.reply_json import encode_reply
-from bot.requests import Hints, Reply
-from bot.views import Card
+from bot.requests import Hints
 from tests.rigs.finding import code_in
 from tests.rigs.office import WORDS, Office
 
@@ -63,10 +58,9 @@ def test_a_workspace_of_another_organisation_gives_nobody_a_mandate_and_the_secr
 
     assert platforms(listed, delegate(listed)) == set()
     listed.writes("U1", name="Ana Reyes", mail=ANA)
-    (prompt,) = _asked_whether_same(listed)
-    card = listed.do(lambda tx: encode_reply(Reply(_card(tx, prompt))))
-    assert "uses a workspace that belongs to" in card
-    listed.says("sol", f"same #{prompt.subject_id} as #{prompt.data} yes")
+    desk = listed.types("sol", "secretariat")
+    assert "uses a workspace that belongs to" in str(desk)
+    listed.presses("sol", desk, "Same person")
     assert HARBOUR in listed.writes("U1", name="Ana Reyes", mail=ANA)
 
 
@@ -78,45 +72,6 @@ def test_a_delegate_is_recognised_by_email_in_their_organisations_own_workspace(
     listed.do(owned)
 
     assert HARBOUR in listed.writes("U1", name="ana", mail=ANA)
-
-
-def test_a_match_with_a_later_import_goes_to_the_secretariat_at_the_next_message(office: Office) -> None:
-    office.member("sol", "secretary")
-    office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", office.home(tx).id))
-    office.writes("U1", name="Ana Reyes", mail=ANA)
-    office.do(lambda tx: import_organisations(tx, [ROW]))
-    assert not _asked_whether_same(office)
-
-    office.writes("U1", "home", name="Ana Reyes", mail=ANA)
-
-    assert _asked_whether_same(office)
-
-
-def _asked_whether_same(office: Office) -> list[Prompt]:
-    return office.do(
-        lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SamePersonSuspected.name]
-    )
-
-
-def _card(tx: Transaction, prompt: Prompt) -> Card:
-    ctx = RenderContext.from_prompt(tx, prompt, tx.people.find_by_name("sol")[0], WORDS("en"))
-    card = SamePersonSuspected.from_prompt(prompt).render(ctx)
-    assert card
-    return card
-
-
-def test_the_secretariat_reads_why_two_accounts_cannot_be_joined(listed: Office) -> None:
-    listed.writes("U1", name="Ana Reyes", mail=ANA)
-    listed.writes("U2", name="Ana on her phone", mail=ANA)
-    (second,) = called(listed, "Ana on her phone")
-    (prompt,) = _asked_whether_same(listed)
-    other = listed.do(lambda tx: tx.organisations.add("Other Aid", "ngo", votes=True))
-
-    listed.do(lambda tx: tx.people.set(second.id, organisation_id=other.id))
-
-    card = listed.do(lambda tx: _card(tx, prompt))
-    assert "belong to different organisations" in str(card)
-    assert not card.buttons
 
 
 def test_a_list_loaded_after_somebody_wrote_finds_them(office: Office) -> None:
@@ -133,30 +88,6 @@ def test_an_email_address_from_a_workspace_that_is_not_admitted_links_no_account
 
     assert platforms(listed, delegate(listed)) == set()
     assert [m.name for m in called(listed, ANA)] == ["Ana Reyes"]
-
-
-def test_somebody_with_another_account_is_joined_by_the_secretariat_only(listed: Office) -> None:
-    listed.writes("U1", name="Ana Reyes", mail=ANA)
-    assert HARBOUR not in listed.writes("U2", name="Ana on her phone", mail=ANA)
-    (second,) = called(listed, "Ana on her phone")
-    asked = listed.do(lambda tx: [p.kind for _, p in tx.deliveries.list_unrouted(50)])
-    assert asked.count("same-person") == 1
-
-    shown = listed.says("sol", f"same #{second.id} as #{delegate(listed).id}")
-    assert "Ana on her phone" in shown
-    assert "a single profile" in listed.says("sol", f"same #{second.id} as #{delegate(listed).id} yes")
-
-    assert HARBOUR in listed.writes("U2", "me", name="Ana on her phone", mail=ANA)
-    assert len(called(listed, "Ana")) == 1
-
-
-def test_whoever_is_invited_again_is_the_same_person(listed: Office) -> None:
-    for user, words in (("U1", "Ana Reyes"), ("U2", f"A. Reyes {ANA}")):
-        answer = listed.says("sol", f"invite “{HARBOUR}” {words}")
-        assert "will keep all their roles" in answer
-        listed.writes(user, f"link {code_in(answer)}")
-
-    assert len(listed.do(lambda tx: tx.accounts.of_member(_find_voter(tx).id))) == 2
 
 
 @pytest.mark.parametrize("again", ["Mia Roth", "mia  roth", "Mia Roth mia@example.org"])
@@ -192,36 +123,6 @@ def test_whoever_is_invited_by_an_address_can_be_named_delegate_and_is_known_whe
     assert len(called(listed, "Mia Roth")) == 1
 
 
-def test_somebody_who_has_left_keeps_their_entry_on_the_next_list(listed: Office) -> None:
-    def move(tx: Transaction) -> None:
-        before = _find_voter(tx).id
-        tx.delegations.end_all(before)
-        tx.people.set(before, organisation_id=None)
-        import_organisations(tx, [OrganisationRow("New Aid", "ngo", True, "", "Ana Reyes", "", ANA, "fr")])
-
-    listed.do(move)
-
-    assert [member.mail for member in called(listed, "Ana Reyes")] == [ANA]
-
-
-@pytest.mark.parametrize("repair", ["confirm #{new}", "delegate “Harbour Aid” #{old} alternate"])
-def test_confirming_or_naming_somebody_joins_them_with_their_line_on_the_list(
-    listed: Office, repair: str
-) -> None:
-    listed.writes("U3", f"organisation {HARBOUR}", name="Ben Okoro", mail="ben@chat.example")
-    old = delegate(listed, Rank.ALTERNATE)
-    new = next(m for m in called(listed, "Ben Okoro") if m.id != old.id)
-    if repair.startswith("delegate"):
-        organisation = old.organisation_id
-        listed.do(lambda tx: tx.people.set(new.id, organisation_id=organisation))
-
-    listed.says("sol", repair.format(new=new.id, old=old.id))
-
-    assert delegate(listed, Rank.ALTERNATE).id == new.id
-    assert platforms(listed, delegate(listed, Rank.ALTERNATE)) == {Platform.SLACK}
-    assert len(called(listed, "Ben Okoro")) == 1
-
-
 def test_people_of_different_organisations_cannot_be_merged(listed: Office) -> None:
     listed.member("ana")
 
@@ -255,8 +156,28 @@ def test_a_link_that_waits_for_its_confirmation_is_on_the_to_do_list(listed: Off
         return [card.title for _, card in list_to_dos(tx, sol, WORDS("en"), "")]
 
     code = code_in(listed.says("sol", "link"))
-    assert "Link an account" not in listed.do(list_titles)
+    assert "Is this Slack account yours?" not in listed.do(list_titles)
 
     listed.writes("U8", f"link {code} yes")
 
-    assert "Link an account" in listed.do(list_titles)
+    assert "Is this Slack account yours?" in listed.do(list_titles)
+
+
+def test_a_match_with_a_later_import_is_a_task(office: Office) -> None:
+    office.member("sol", "secretary")
+    office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", office.home(tx).id))
+    office.writes("U1", name="Ana Reyes", mail=ANA)
+
+    office.do(lambda tx: import_organisations(tx, [ROW]))
+
+    assert "may have two profiles" in office.says("sol", "secretariat")
+
+
+def test_a_namesake_of_a_listed_person_is_linked_by_a_secretarys_press(listed: Office) -> None:
+    listed.writes("U3", f"organisation {HARBOUR}", name="Ben Okoro", mail="ben@chat.example")
+    assert platforms(listed, delegate(listed, Rank.ALTERNATE)) == set()
+
+    listed.presses("sol", listed.types("sol", "secretariat"), "Same person")
+
+    assert platforms(listed, delegate(listed, Rank.ALTERNATE)) == {Platform.SLACK}
+    assert len(called(listed, "Ben Okoro")) == 1

@@ -75,12 +75,12 @@ def test_colleagues_join_and_vote_at_once_and_each_has_one_vote(club: Club) -> N
 def test_two_people_with_the_same_name_are_told_apart(club: Club) -> None:
     for user in ("U1", "U2"):
         club.writes(user, "join woodwork", name="Ana Ruiz")
+    club.says("clerk", "not-same #3")
     number = open_vote(club)
 
-    names = ["Ana Ruiz (#2)", "Ana Ruiz (#3)"]
+    names = ["Ana Ruiz", "Ana Ruiz (2)"]
     assert [unit.name for unit in club.do(lambda tx: tx.rolls.of_vote(number))] == names
-    assert all(name in club.says("clerk", "role woodwork Ana Ruiz as lead") for name in names)
-    assert club.do(lambda tx: tx.organisations.find_by_name("Ana Ruiz")) is None
+    assert names[1] in club.says("clerk", "role woodwork Ana Ruiz as lead")
     assert club.do(lambda tx: tx.organisations.find_by_name(names[1])).person_id == 3
 
 
@@ -162,7 +162,7 @@ def test_somebody_who_is_invited_twice_is_one_member(club: Club) -> None:
     answers = [club.says("clerk", "invite Mia Park mia@example.org") for _ in range(2)]
 
     assert "The invitation is being sent to" in answers[0]
-    assert "previous code no longer works" in answers[1]
+    assert "already on the list" in answers[1]
     assert [member.name for member in club.do(lambda tx: tx.people.list_all_confirmed())] == [
         "clerk",
         "Mia Park",

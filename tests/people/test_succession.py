@@ -2,7 +2,6 @@
 
 from bot.domain.community import OrganisationRow
 from bot.domain.people.people import Member
-from bot.people.cards.lookalikes import SamePersonSuspected
 from bot.people.organisation_import import import_organisations
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
@@ -61,7 +60,7 @@ def test_a_seat_keeps_its_holder_until_the_new_one_has_come(delegated: Office) -
     assert "now holds the seat" in delegated.says("clerk", "seat sag-lead-agency ben@example.org")
 
 
-def test_whoever_left_and_is_invited_again_is_the_same_person(delegated: Office) -> None:
+def test_whoever_left_and_is_invited_again_is_merged_by_a_press(delegated: Office) -> None:
     def find(tx: Transaction) -> list[Member]:
         return list(tx.people.find_by_email("ben@example.org"))
 
@@ -69,11 +68,12 @@ def test_whoever_left_and_is_invited_again_is_the_same_person(delegated: Office)
     (before,) = delegated.do(find)
     delegated.says("clerk", "left ben@example.org yes")
 
-    code = invite(delegated, "Ben Okoro Ben@Example.org")
-    enter(delegated, code)
+    receipt = delegated.types("clerk", f"invite “{HOME}” Ben Okoro Ben@Example.org")
+    assert len(delegated.do(find)) == 2
+    delegated.presses("clerk", receipt, "Same person")
 
     (now,) = delegated.do(find)
-    assert (now.id, now.organisation_id) == (before.id, before.organisation_id)
+    assert now.organisation_id == before.organisation_id
 
     delegated.do(lambda tx: tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True))
     refused = delegated.says("clerk", "invite “Harbour Aid” Ben Okoro ben@example.org")
@@ -82,10 +82,11 @@ def test_whoever_left_and_is_invited_again_is_the_same_person(delegated: Office)
 
 
 def test_the_secretary_is_asked_if_a_corrected_address_belongs_to_somebody_else(delegated: Office) -> None:
-    invite(delegated, "Ben Okoro ben@example.org")
+    enter(delegated, invite(delegated, "Ben Okoro ben@example.org"))
+    invite(delegated, "Benjamin")
 
-    assert "Is this the same person?" not in delegated.says("clerk", "person ana mail ana@example.org")
-    answer = delegated.says("clerk", "person ana mail Ben@example.org")
+    assert "Is this the same person?" not in delegated.says("clerk", "person Benjamin mail b@example.org")
+    answer = delegated.says("clerk", "person Benjamin mail Ben@example.org")
 
     assert "Is this the same person?" in answer
     assert "Ben Okoro" in answer
@@ -97,11 +98,7 @@ def test_the_secretary_is_asked_if_somebody_who_left_is_on_a_new_list(delegated:
     row = OrganisationRow("Harbour Aid", "ngo", True, "", "Ben Okoro", "", "ben@example.org", "")
     delegated.do(lambda tx: import_organisations(tx, [row]))
 
-    asked = delegated.do(
-        lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SamePersonSuspected.name]
-    )
-    assert len(asked) == 1
-    delegated.says("clerk", f"same #{asked[0].subject_id} as #{asked[0].data} yes")
+    delegated.presses("clerk", delegated.types("clerk", "secretariat"), "Same person")
 
     (ben,) = delegated.do(lambda tx: tx.people.find_by_email("ben@example.org"))
     assert delegated.do(lambda tx: tx.delegations.of_member(ben.id))

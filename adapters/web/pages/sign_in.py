@@ -7,9 +7,10 @@ Two parameters say what happens afterwards: "to" is the path to open, and "press
 an email, which the home page then handles.
 """
 
+import json
 import re
 from collections.abc import Mapping
-from functools import cache
+from functools import cache, partial
 from urllib.parse import parse_qsl, urlencode
 from zoneinfo import available_timezones
 
@@ -28,7 +29,7 @@ from bot.domain.spelling import fold_text
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.people.sign_in_links import send_sign_in_link
-from bot.people.signing_in import sign_in
+from bot.people.signing_in import is_invitation_code, sign_in
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
 from bot.requests import Hints
@@ -77,27 +78,6 @@ def routes(site: Site) -> list[Route]:
             is_for_file=bool(FILE_PATH_PATTERN.fullmatch(destination)),
         )
 
-    async def handle_sign_in(request: HttpRequest) -> Response:
-        visit = await site.start_visit(request)
-        form = await site.read_form(request, visit)
-        code = form.get("code", "").strip()[:MAX_CODE_LENGTH]
-        zone = form.get("zone", "")
-        hints = Hints(locale=visit.l10n.language, zone=zone if zone in _list_zones() else "")
-        token = await site.store.run(lambda tx: _sign_in(tx, code, hints, visit.token)) if code else None
-        press = form.get("press", "")
-        destination = _find_destination(request, form)
-        if token is None:
-            return _redirect_with_result(site, code=code, press=press, to=destination, failed="yes")
-        if press and not destination:
-            destination = f"/chat?{urlencode({'press': press})}"
-        if not (form.get("to") or press):
-            destination = await site.store.read(
-                lambda tx: _find_first_page(tx, site, request, token, destination)
-            )
-        response = _redirect_after_sign_in(site, destination)
-        site.cookie.set_token(response, token)
-        return response
-
     async def handle_sign_out(request: HttpRequest) -> Response:
         visit = await site.start_visit(request)
         await site.read_form(request, visit)  # checks the CSRF token
@@ -108,10 +88,35 @@ def routes(site: Site) -> list[Route]:
 
     return [
         Route("/sign-in", show_form),
-        Route("/sign-in", handle_sign_in, methods=["POST"]),
+        Route("/sign-in", partial(_handle_sign_in, site), methods=["POST"]),
         site.route_form("/sign-out", handle_sign_out, "/chat"),
         *([_build_link_route(site)] if site.can_send_email or site.has_chat else []),
     ]
+
+
+async def _handle_sign_in(site: Site, request: HttpRequest) -> Response:
+    visit = await site.start_visit(request)
+    form = await site.read_form(request, visit)
+    code = form.get("code", "").strip()[:MAX_CODE_LENGTH]
+    if visit.is_confirmed and await site.store.read(lambda tx: is_invitation_code(tx, code)):
+        # A member gets the same questions as in a chat, and does not simply become the invited person.
+        return site.redirect(f"/chat?{urlencode({'press': json.dumps(['link', code])})}")
+    zone = form.get("zone", "")
+    hints = Hints(locale=visit.l10n.language, zone=zone if zone in _list_zones() else "")
+    token = await site.store.run(lambda tx: _sign_in(tx, code, hints, visit.token)) if code else None
+    press = form.get("press", "")
+    destination = _find_destination(request, form)
+    if token is None:
+        return _redirect_with_result(site, code=code, press=press, to=destination, failed="yes")
+    if press and not destination:
+        destination = f"/chat?{urlencode({'press': press})}"
+    if not (form.get("to") or press):
+        destination = await site.store.read(
+            lambda tx: _find_first_page(tx, site, request, token, destination)
+        )
+    response = _redirect_after_sign_in(site, destination)
+    site.cookie.set_token(response, token)
+    return response
 
 
 def _redirect_after_sign_in(site: Site, destination: str) -> Response:

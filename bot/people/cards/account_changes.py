@@ -73,12 +73,12 @@ def describe_question(tx: Transaction, change: AccountChange, l10n: Localizer) -
         lines = [
             l10n.text("Is this email address yours?"),
             l10n.paragraph(Strong(change.address)),
-            l10n.text("If you agree, whoever reads its emails can vote and post as you."),
+            l10n.text("If you agree, anybody who reads its emails can vote and post as you."),
         ]
     else:
         lines = [
             l10n.text("Do you need a new invitation?"),
-            l10n.text("If you agree, whoever has its code or link can vote and post as you."),
+            l10n.text("If you agree, anybody who has its code or link can vote and post as you."),
         ]
         if change.address:
             lines.append(
@@ -213,6 +213,7 @@ class ChangeEnded(Notification):
     """Reports the end of a change to the secretary who proposed it, or to the newcomer who asked for it."""
 
     name = "account-change-ended"
+    topic = gettext_noop("No further action is needed")
     audience = Audience(right=Action.HELP)
 
     change_id: int
@@ -247,7 +248,7 @@ def render_merged(person: Member, l10n: Localizer) -> Card:
     return l10n.card(
         l10n.words("Profiles merged"),
         l10n.text(
-            "{person} now has a single profile with all their voting rights and votes.",
+            "{person} now has a single profile, and one vote.",
             person=Strong(person.name),
         ),
     )

@@ -1,7 +1,6 @@
 """Tells a member that their profile has a new account or address, or has kept its name."""
 
 from bot.domain.policy import Action
-from bot.domain.refusal import command_hint
 from bot.facts.people import name_account
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Redraw
@@ -94,9 +93,8 @@ class NameKept(Notification):
         return l10n.card(
             l10n.words("Your name in Plenary has not changed"),
             l10n.text(
-                "Another member already has the new name of your account, so others still see you as {name}. "
-                "To choose another name, type {command}.",
+                "Another member already has the new name of your account, so others still see you as {name}.",
                 name=Strong(ctx.reader.name),
-                command=command_hint("name"),
             ),
+            l10n.button("Change my name", "name", form=True),
         )

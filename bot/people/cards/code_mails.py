@@ -103,7 +103,7 @@ def render_sign_in(link: str, l10n: Localizer, *, owner: Member | None, is_in_ch
     # An email has the reason in its footer.
     explanation = (
         l10n.text("Someone has entered your email address on Plenary’s sign-in page."),
-        l10n.text(SignInMail.reason),
+        l10n.text("If you did not request this link, you can ignore it. No one has been signed in."),
     )
     return l10n.card(
         l10n.words("Sign-in link for {name}", name=owner.name) if owner else l10n.words("Your sign-in link"),

@@ -24,7 +24,7 @@ def render_both_profiles(
         render_profile(tx, first, l10n),
         render_profile(tx, other, l10n),
         l10n.text(
-            "The merged profile will keep all voting rights and votes from both profiles.", Style.MUTED
+            "The merged profile will keep the groups and roles of both, and have one vote.", Style.MUTED
         ),
     )
 

@@ -29,10 +29,11 @@ def _require_own_change(ctx: Context) -> AccountChange:
 
 @router.command(
     cards.AGREE_COMMAND,
-    Action.HELP,
+    Action.BASICS,
     summary="Agree to a change of your accounts or your email address",
     example="agree-change 12",
     params=(CHANGE_PARAM,),
+    title="Your profile",
     requires=_require_own_change,
     hidden=True,
     never_asks=True,
@@ -53,6 +54,7 @@ def agree_to_change(ctx: Context) -> Reply:
     summary="Object to a change of your accounts or your email address",
     example="decline-change 12",
     params=(CHANGE_PARAM,),
+    title="Your profile",
     requires=_require_own_change,
     hidden=True,
     never_asks=True,
@@ -79,6 +81,7 @@ def _require_proposal(ctx: Context) -> AccountChange:
     summary="Stop a proposed change of somebody’s accounts or email address",
     example="stop-change 12",
     params=(CHANGE_PARAM,),
+    title="Secretariat",
     requires=_require_proposal,
     hidden=True,
 )

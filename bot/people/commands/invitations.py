@@ -187,7 +187,7 @@ def invite_member(ctx: Context, person: Member, email: str, *, was_listed: bool)
 
 def _require_invited(ctx: Context) -> None:
     person = ctx.person()
-    if person.organisation_id is None or not identity_rules.may_show_code(ctx.tx, person):
+    if not identity_rules.may_show_code(ctx.tx, person):
         raise Refusal("No invitation is waiting for {person}.", person=person.name).offer(
             "Invite a person", "invite"
         )

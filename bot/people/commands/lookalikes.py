@@ -142,7 +142,7 @@ def _require_pairs(ctx: Context) -> list[Pair]:
     Action.ADMINISTER,
     summary="Record that two profiles with the same name or email address are different people",
     example="not-same ana@example.org",
-    params=(PERSON_PARAM, replace(OTHER_PARAM, label="Other person", optional=True, key=True)),
+    params=(PERSON_PARAM, replace(OTHER_PARAM, optional=True, key=True)),
     title="Not the same person",
     submit="Not the same person",
     requires=_require_pairs,
