@@ -9,6 +9,7 @@ import pytest
 
 from tests.adapters.web.rig import Browser, Website, website
 from tests.rigs.digest import digest
+from tests.rigs.finding import code_in
 
 
 def test_looking_at_a_private_link_does_not_use_it_up(site: Website) -> None:
@@ -204,3 +205,13 @@ def test_nobody_can_be_signed_in_by_another_site(site: Website) -> None:
 
     assert page.status == 403
     assert victim.get("/chat").form("code")
+
+
+def test_a_signed_in_secretary_who_enters_her_own_code_stays_herself(secretary: Browser) -> None:
+    code = code_in(secretary.says("/wg invite “Mekong Bridge” Nim Sok").text)
+    before = secretary.get("/me").text
+
+    page = secretary.post("/sign-in", secretary.get("/sign-in").form("code").fields | {"code": code})
+
+    assert "you have issued it yourself" in page.text
+    assert secretary.get("/me").text == before
