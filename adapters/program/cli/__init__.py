@@ -14,6 +14,7 @@ import typer
 
 from adapters.program import setup_options
 from adapters.program.cli import community, counts, database, manifests, organisations, record, running
+from bot.domain.refusal import Refusal
 
 if TYPE_CHECKING:
     from adapters.program.startup import Program
@@ -65,7 +66,12 @@ def _add_secretary_command(app: typer.Typer, program: Program) -> None:
     @app.command("invite-secretary")
     def invite_secretary(name: str) -> None:
         """Print an invitation code for a new secretary, valid for 24 hours."""
-        typer.echo(program.invite_secretary(name))
+        try:
+            typer.echo(program.invite_secretary(name))
+        except Refusal as refusal:
+            parts = filter(None, (refusal.phrase, refusal.remedy))
+            message = " ".join(part.message.format_map(part.values) for part in parts)
+            raise typer.BadParameter(message, param_hint="NAME") from None
 
 
 def run_cli(app: typer.Typer, list_operator_errors: Callable[[], tuple[type[Exception], ...]]) -> None:

@@ -351,3 +351,18 @@ def test_scripted_setup_creates_a_club_that_starts_and_can_be_rescheduled(
     assert run_community("check").count("rescheduled to Friday") == 2
     run_community("load")
     assert "would change nothing" in run_community("check")
+
+
+def test_the_code_for_a_secretary_opens_a_known_profile_and_refuses_a_bad_name(
+    forker: Forker, tmp_path: Path
+) -> None:
+    run_setup(forker, tmp_path, SECRETARY, "--yes")
+
+    def invite(name: str) -> tuple[int, str]:
+        command = ["-m", "bot", "invite-secretary", name]
+        return forker.run(command, tmp_path, environment(tmp_path), tmp_path.with_suffix(".log"))
+
+    assert "opens the existing profile of sol@example.org" in invite("Sol@example.org")[1]
+    assert "existing profile" not in invite("Ana Reyes")[1]
+    code, said = invite(" ")
+    assert (code, "This name cannot be used" in said, "Traceback" in said) == (2, True, False)
