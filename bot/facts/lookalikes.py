@@ -2,7 +2,8 @@
 
 Two profiles are *lookalikes* if they have the same email address or the same full name. Neither proves that
 they are one person: couples share addresses, and the administrator of a workspace can set any. They form a
-`Pair` until they are merged, or a secretary says that they differ.
+`Pair` until they are merged, or a secretary says that they differ. A new name or address that they
+choose themselves does not end it.
 """
 
 from collections import defaultdict
@@ -48,6 +49,7 @@ def list_pairs(tx: Transaction) -> list[Pair]:
         for likeness in filter(None, (split_full_name(name), address)):
             ids_by_likeness[likeness].append(member_id)
     id_pairs = {pair for ids in ids_by_likeness.values() for pair in combinations(ids, 2)}
+    id_pairs |= tx.people.list_remembered_pairs()
     member_ids = {member_id for pair in id_pairs for member_id in pair}
     members = {member.id: member for member in tx.people.list_by_ids(member_ids)}
     pairs = (find_pair(tx, members[one], members[other]) for one, other in id_pairs)
@@ -57,7 +59,11 @@ def list_pairs(tx: Transaction) -> list[Pair]:
 def list_pairs_of(tx: Transaction, member: Member) -> list[Pair]:
     """Returns the unsettled pairs to which a member belongs, on either side."""
     address_holders = tx.people.find_by_email(member.mail) if member.mail else ()
-    others = {other.id: other for other in (*address_holders, *list_namesakes(tx, member.name))}
+    remembered_ids = {
+        other_id for ids in tx.people.list_remembered_pairs() if member.id in ids for other_id in ids
+    }
+    candidates = (*address_holders, *list_namesakes(tx, member.name), *tx.people.list_by_ids(remembered_ids))
+    others = {other.id: other for other in candidates}
     return [pair for other in others.values() if (pair := find_pair(tx, member, other))]
 
 
@@ -90,13 +96,15 @@ def find_pair(tx: Transaction, one: Member, other: Member) -> Pair | None:
     pair = Pair(newcomer, known)
     if one.id == other.id or not known.is_in_community or tx.people.are_different(one.id, other.id):
         return None
+    had_likeness = (min(one.id, other.id), max(one.id, other.id)) in tx.people.list_remembered_pairs()
+    has_likeness = pair.shares_name or had_likeness
     if newcomer.is_in_community:
         # Each organisation vouches for its own people, and a list may give a family one address.
         are_vouched_for = have_two_organisations(one, other) and not tx.community.is_club
         is_in_use = has_account(tx, one) or has_account(tx, other)
-        is_suspected = not are_vouched_for and (pair.shares_name or (pair.shares_address and is_in_use))
+        is_suspected = not are_vouched_for and (has_likeness or (pair.shares_address and is_in_use))
     else:
-        is_suspected = pair.shares_address or (pair.shares_name and _can_come_in(tx, newcomer))
+        is_suspected = pair.shares_address or (has_likeness and _can_come_in(tx, newcomer))
     return pair if is_suspected else None
 
 
@@ -113,3 +121,8 @@ def _can_come_in(tx: Transaction, member: Member) -> bool:
 def _is_admitted(tx: Transaction, account: Identity) -> bool:
     tenant = find_tenant(tx, account.key)
     return tenant is None or tenant.admitted_at is not None  # a browser has no tenant
+
+
+def has_left(tx: Transaction, member: Member) -> bool:
+    """Whether somebody was in the community, and is not any more."""
+    return not member.is_in_community and tx.log.has_event("left-organisation", Key.MEMBER.of(member.id))

@@ -148,6 +148,8 @@ def _update_profile(tx: Transaction, sender: KnownPerson, old_hints: Hints, new_
         del changes["name"]
     if not changes:
         return sender
+    if "name" in changes or ("mail" in changes and sender.member.mail):
+        identity_rules.remember_pairs(tx, sender.member)
     tx.people.set(sender.member.id, **changes)
     member = tx.people.member(sender.member.id)
     if member.is_in_community and changes.keys() & {"name", "mail"}:

@@ -40,6 +40,7 @@ from bot.facts.lookalikes import (
     Pair,
     find_pair,
     has_account,
+    has_left,
     is_waiting,
     list_closest_pairs,
     list_namesakes,
@@ -47,7 +48,7 @@ from bot.facts.lookalikes import (
     list_pairs_of,
 )
 from bot.facts.merging import find_merging_obstacle
-from bot.facts.people import find_account_owner
+from bot.facts.people import find_account_owner, find_claim
 from bot.facts.prompts import list_secretary_ids
 from bot.people.announcements import announce_account, announce_address, welcome_accounts
 from bot.people.cards.account_changes import ChangeAsked, ChangeEnded, ChangeUndelivered
@@ -124,6 +125,12 @@ def hold_enrolment(tx: Transaction, member: Member) -> bool:
     return True
 
 
+def remember_pairs(tx: Transaction, member: Member) -> None:
+    """Keeps a member's pairs open. Call it before they change their own name or address."""
+    for pair in list_pairs_of(tx, member):
+        tx.people.remember_pair(pair.newcomer.id, pair.known.id)
+
+
 def unite_platform_accounts(tx: Transaction, duplicate: Member, survivor: Member) -> Member:
     """Merges two members whose accounts are one and the same, as their platform's user ids show."""
     return _link(tx, duplicate, survivor, survivor.id)
@@ -188,6 +195,8 @@ def declare_different(tx: Transaction, pair: Pair, actor_id: int | None) -> Memb
     tx.log.append("accounts-kept-apart", subject, {"member": newcomer_id, "other": pair.known.id}, actor_id)
     for change in list_pending_about(tx, newcomer_id, pair.known.id):
         withdraw(tx, change)
+    if has_left(tx, pair.newcomer) and not find_claim(tx, pair.newcomer):  # it does not concern them
+        return pair.newcomer
     newcomer = _number_namesake(tx, tx.people.member(newcomer_id))
     if is_waiting(tx, newcomer):  # they look like a further member too
         return newcomer
@@ -200,7 +209,7 @@ def declare_different(tx: Transaction, pair: Pair, actor_id: int | None) -> Memb
 # Rule 3: a secretary only proposes.
 
 
-def list_to_ask(tx: Transaction, one: Member, other: Member, secretary: Member) -> list[Member]:
+def _list_to_ask(tx: Transaction, one: Member, other: Member, secretary: Member) -> list[Member]:
     """Returns those of two profiles who have to agree before a secretary's merge applies.
 
     Both do if both have an account, because a secretary may control either.
@@ -218,8 +227,7 @@ def list_to_ask(tx: Transaction, one: Member, other: Member, secretary: Member) 
 
 def _is_only_joining(tx: Transaction, person: Member, counterpart: Member) -> bool:
     """Whether somebody has nothing to lose in a merge, because they have never been in the community."""
-    has_left = tx.log.has_event("left-organisation", Key.MEMBER.of(person.id))
-    return counterpart.is_in_community and not person.is_in_community and not has_left
+    return counterpart.is_in_community and not person.is_in_community and not has_left(tx, person)
 
 
 def propose_merge(
@@ -229,8 +237,11 @@ def propose_merge(
     _lock(tx)
     if obstacle := find_merging_obstacle(tx, duplicate, survivor):
         raise obstacle
-    people = list_to_ask(tx, duplicate, survivor, secretary)
+    people = _list_to_ask(tx, duplicate, survivor, secretary)
     if not people:
+        for person in (duplicate, survivor):
+            if has_left(tx, person):  # their ballots still count, and the secretary may have removed them
+                _limit_accounts(tx, person.id)
         return _link_and_tell(tx, duplicate, survivor, secretary.id)
     earlier = [c for c in list_pending_about(tx, duplicate.id, survivor.id) if c.kind is ChangeKind.MERGE]
     if earlier:
@@ -644,6 +655,7 @@ def _link(tx: Transaction, duplicate: Member, survivor: Member, actor_id: int) -
             link["member"] == survivor.id and fold_text(link.get("address", "")) not in own_addresses
         ),
     )
+    tx.people.forget_pairs(duplicate.id)
     merged = merge_members(tx, duplicate, survivor, actor_id)
     # The profile must not inherit a name or an address that would make it look like a third member.
     for pair in list_pairs_of(tx, merged):

@@ -63,6 +63,7 @@ INVENTORY: Mapping[str, TableInventory] = {
     "mailboxes": _erased_with_member(PersonalDataKind.PEOPLE, words="address asked"),
     "account_changes": _erased_with_member(PersonalDataKind.PEOPLE, words="address", codes="kind state"),
     "different_people": _erased_with_member(PersonalDataKind.PEOPLE),
+    "remembered_pairs": _erased_with_member(PersonalDataKind.PEOPLE),
     "account_limits": _erased_with_member(PersonalDataKind.PEOPLE, codes="account_ids"),
     "feeds": _erased_with_member(PersonalDataKind.PEOPLE, codes="hash"),
     "codes": _erased_with_member(PersonalDataKind.PEOPLE, words="payload", codes="hash kind"),

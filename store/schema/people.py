@@ -248,6 +248,14 @@ different_people = table(
 )
 """Profiles with the same name or address of which a secretary has said that they are two people."""
 
+remembered_pairs = table(
+    "remembered_pairs",
+    id_column(),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    Column("other_id", Id, ForeignKey("members.id"), nullable=False),
+)
+"""Profiles that had the same name or address until one of the two changed theirs."""
+
 claims = table(
     "claims",
     id_column(),

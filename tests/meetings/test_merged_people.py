@@ -20,6 +20,7 @@ from bot.minutes.versions import publish_minutes
 from bot.people.enrolment import enrol
 from bot.people.merging import merge_members
 from bot.ports import Transaction
+from bot.requests import Args
 from bot.views import Card, Several
 from tests.meetings.noting import read_edition
 from tests.rigs.makers import Makers
@@ -106,6 +107,22 @@ def test_a_person_stays_present_if_their_other_profile_was_marked_as_absent(
 
     assert [row.presence for row in list_rows(club, "Ana")] == [Presence.ONLINE]
     assert count(club) == (1, 6)
+
+
+def test_a_member_who_checked_in_and_was_also_ticked_is_one_person_once_she_agrees(club: Makers) -> None:
+    begin(club)
+    club.does(TWIN, "attend 1 in")
+    club.does("Sam", "attendance 1 Sam, Ben, Ana in")
+    club.later(hours=8)
+
+    club.does("Sam", f"same “{TWIN}” as Ana")
+    for name in (TWIN, "Ana"):
+        yes = club.types(name, "link pending").buttons[0]
+        club.asks(name, yes.command, Args.from_button(*yes.args))
+
+    minutes = draft(club)
+    assert "In the room: Ana, Ben, Sam\n" in minutes
+    assert "4 of 7 people took part" not in minutes
 
 
 def test_a_ballot_of_the_duplicate_shows_the_presence_of_the_remaining_member(club: Makers) -> None:

@@ -346,3 +346,32 @@ def test_the_setup_code_brings_back_a_secretary_whose_account_was_closed(club: C
     new_account.says(f"start {code}")
 
     assert new_account.member == club.sam.member
+
+
+def test_removing_a_member_and_inviting_her_again_does_not_open_her_ballot(
+    club: Community, ana: Account
+) -> None:
+    open_vote(club, is_secret=True)
+    club.slack("Ben Okoro")
+    ana.says("vote 1 no")
+    club.sam.says(f"left {ana.reference} yes")
+    club.sam.chooses(f"invite Ana Reyes {NEW}", "Same person")
+    further = club.teams("Mallory")
+    further.chooses(f"link {code_in(ana.says('link'))}", "Yes, that is me")
+    ana.answers("Yes, link it")
+
+    assert SHUT_OUT in further.says("vote 1 yes")
+
+
+def test_an_account_without_agreement_cannot_object_or_withdraw_her_objection(
+    club: Community, ana: Account
+) -> None:
+    club.sam.chooses("motion plenary “Paint the shed?” as record-call", "Open voting")
+    ana.says("object 1 It is too wet")
+    club.sam.says(f"person {ANA} mail {NEW}")
+    club.passes(hours=73)
+
+    intruder = sign_in_by_email(club, NEW)
+
+    assert SHUT_OUT in intruder.says("retract 1")
+    assert SHUT_OUT in intruder.says("object 1 It is too dry")

@@ -285,3 +285,32 @@ def test_a_coalition_confirms_no_lookalike(tmp_path: Path) -> None:
         decision = coalition.sam.presses(coalition.sam.types("secretariat"), "Not the same person")
         coalition.sam.presses(decision, "Confirm Ana Reyes (2)")
         assert coalition.list_names() == ["Ana Reyes", "Ana Reyes (2)"]
+
+
+@pytest.mark.parametrize("change", ["name in the chat", "command", "address", "the member's name"])
+def test_a_new_name_or_address_does_not_end_the_wait(club: Community, ana: Account, change: str) -> None:
+    second = club.teams("Annie", ANA) if change == "address" else club.teams("Ana Reyes")
+
+    match change:
+        case "name in the chat":
+            second.name = "Annie"
+        case "command":
+            second.says("name Annie")
+        case "address":
+            second.mail = "annie@example.org"
+        case _:
+            ana.says("name Annie")
+
+    assert QUESTION in second.says("home")
+    assert len(club.list_names()) == 2
+    assert TASK in club.sam.says("secretariat")
+
+
+def test_a_former_member_keeps_their_name_if_a_namesake_joins(club: Community, ana: Account) -> None:
+    club.sam.says(f"left {ana.reference} yes")
+    namesake = club.teams("Ana Reyes")
+
+    club.sam.chooses("secretariat", "Not the same person")
+
+    assert (ana.member.name, namesake.member.name) == ("Ana Reyes", "Ana Reyes")
+    assert "somebody else" not in ana.inbox

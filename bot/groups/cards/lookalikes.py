@@ -35,11 +35,13 @@ def ask_lookalike(tx: Transaction, member: Member, l10n: Localizer) -> tuple[Tex
             "If that is you, I will link your accounts, so that you keep your groups and your vote.",
             name=Strong(member.name),
         )
-    else:
+    elif pairs[0].shares_address:
         question = l10n.text(
             "Somebody with your email address already uses Plenary. "
             "If that is you, I will link your accounts, so that you keep your groups and your vote."
         )
+    else:  # they looked alike until one of them changed their name or address
+        question = l10n.text("Somebody with your name or email address already uses Plenary. Is that you?")
     return question, that_is_me, somebody_else
 
 

@@ -22,7 +22,7 @@ from bot.facts.organisations import describe_voting_rights
 from bot.facts.people import name_account
 from bot.people.cards import absences, delegates
 from bot.people.cards.offices import list_seat_fields
-from bot.people.identity_rules import require_free_name
+from bot.people.identity_rules import remember_pairs, require_free_name
 from bot.phrases import Cell, gettext_noop
 from bot.prompts.cards import reminders
 from bot.requests import Reply
@@ -147,6 +147,7 @@ def set_name(ctx: Context) -> Reply:
         ctx.l10n.text("Your name will be shown to others as {name}.", name=Strong(new_name)),
         yes=ctx.l10n.words("Change my name"),
     )
+    remember_pairs(ctx.tx, ctx.member)
     ctx.tx.people.override_profile(ctx.member.id, name=new_name)
     ctx.log("entry-corrected", Key.MEMBER.of(ctx.member.id), changed="name")
     return ctx.done(

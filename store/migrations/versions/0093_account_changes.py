@@ -1,4 +1,4 @@
-"""Adds `account_changes`, `different_people` and `account_limits`.
+"""Adds `account_changes`, `different_people`, `remembered_pairs` and `account_limits`.
 
 A secretary's earlier decisions that two profiles differ are copied from the log. The messages of the emailed
 code for Teams and of the pending link are deleted with their codes, which lived for ten minutes.
@@ -43,13 +43,14 @@ def _create_tables() -> None:
         sqlite_autoincrement=True,
     )
     op.create_index("ix_account_changes_member_id", "account_changes", ["member_id"])
-    op.create_table(
-        "different_people",
-        sa.Column("id", big, primary_key=True),
-        sa.Column("member_id", big, sa.ForeignKey("members.id"), nullable=False),
-        sa.Column("other_id", big, sa.ForeignKey("members.id"), nullable=False),
-        sqlite_strict=True,
-    )
+    for name in ("different_people", "remembered_pairs"):
+        op.create_table(
+            name,
+            sa.Column("id", big, primary_key=True),
+            sa.Column("member_id", big, sa.ForeignKey("members.id"), nullable=False),
+            sa.Column("other_id", big, sa.ForeignKey("members.id"), nullable=False),
+            sqlite_strict=True,
+        )
     op.create_table(
         "account_limits",
         sa.Column("id", big, primary_key=True),
