@@ -104,7 +104,9 @@ def merge_personal_memberships(sql: Sql, duplicate_id: int, survivor_id: int) ->
     # The `detail` of an apology is its organisation. If it differed, the minutes would seem to be corrected.
     apologies = update(minuted_facts).filter_by(kind=FactKind.APOLOGY, detail=str(duplicate_id))
     sql.execute(apologies.values(detail=str(survivor_id)))
-    sql.update(organisations, duplicate_id, unlisted=UnlistedReason.MERGED)
+    merged_earlier = update(organisations).filter_by(merged_into_id=duplicate_id)
+    sql.execute(merged_earlier.values(merged_into_id=survivor_id))
+    sql.update(organisations, duplicate_id, unlisted=UnlistedReason.ENDED, merged_into_id=survivor_id)
 
 
 def merge_members(sql: Sql, duplicate_id: int, survivor_id: int) -> None:

@@ -37,6 +37,7 @@ organisations = table(
     Column("former_names", Text),
     Column("class_word", Text),
     Column("person_id", Id, index=True),
+    Column("merged_into_id", Id),
     UniqueConstraint("folded"),
     CheckConstraint("votes IN (0, 1)", name="votes"),
     never_reuse_ids=True,
@@ -47,13 +48,15 @@ organisations = table(
   plenary.
 - `parent_id` is the organisation that it is part of.
 - `constituency` is one that it belongs to in elections, in addition to that of its class.
-- `unlisted` says why it is not a member of the community: a newcomer has only named it, its membership has
-  ended, or it was merged into the same person's other membership. It is NULL for members.
+- `unlisted` says why it is not a member of the community: a newcomer has only named it, or its membership has
+  ended. It is NULL for members.
 - `former_names` has one name per line.
 - `class_word` is what an imported list of members called its class, if the secretariat had to choose a class
   for that word.
 - `person_id` is the person whose own membership this is. It has no foreign key, because `members` refers back
   to this table.
+- `merged_into_id` is set if a person's second membership has ended in a merge. It is their remaining
+  membership, to which everything except the ballots has moved.
 """
 
 members = table(

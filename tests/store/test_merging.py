@@ -1,6 +1,7 @@
 """Merging two members on both databases."""
 
 from datetime import time
+from itertools import pairwise
 
 import pytest
 from sqlalchemy import PrimaryKeyConstraint, UniqueConstraint, select
@@ -12,7 +13,7 @@ from bot.domain.meetings.attendance import Presence, list_people_present
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.people.delegations import Rank
 from bot.domain.people.hours import Hours
-from bot.domain.people.organisations import Organisation
+from bot.domain.people.organisations import Organisation, UnlistedReason
 from bot.domain.people.people import Member
 from bot.meetings.planning import plan_meeting
 from bot.ports import Transaction
@@ -338,3 +339,23 @@ def test_two_personal_memberships_with_the_same_rows_are_merged(
         query = select(column).where(column.in_((old, new)))
         assert database.read(lambda tx, q=query: tx._sql.execute(q).all()) == [(new,)], name
     assert database.read(lambda tx: tx.organisations.map_merged()) == {old: new}
+
+
+@on_both
+def test_merged_memberships_have_ended_and_lead_to_the_one_that_remains(
+    database: Database, kept: Member
+) -> None:
+    def merge_twice(tx: Transaction) -> list[int]:
+        people = (tx.people.add("Ana R.", "en", "UTC"), tx.people.add("Annie", "en", "UTC"), kept)
+        memberships = [tx.organisations.add_personal(person, "ngo", None) for person in people]
+        for old, new in pairwise(memberships):
+            tx.merge_personal_memberships(old.id, new.id)
+            tx.merge_members(expect(old.person_id), expect(new.person_id))
+        tx.organisations.unlist(memberships[-1].id, UnlistedReason.ENDED)
+        return [membership.id for membership in memberships]
+
+    first, second, last = database.run(merge_twice)
+
+    assert database.read(lambda tx: tx.organisations.get(first).unlisted) is UnlistedReason.ENDED
+    assert database.read(lambda tx: tx.organisations.map_merged()) == {first: last, second: last}
+    assert database.read(lambda tx: expect(tx.organisations.find_personal(kept.id)).id) == last

@@ -20,8 +20,6 @@ class UnlistedReason(StrEnum):
     """A newcomer has named it as theirs, and the secretariat has not added it."""
     ENDED = "ended"
     """Its membership has ended."""
-    MERGED = "merged"
-    """It was a person's second membership, and everything except its ballots has moved to their other one."""
 
 
 @dataclass(frozen=True, slots=True)
