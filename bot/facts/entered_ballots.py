@@ -74,7 +74,7 @@ def find_entered_votes(tx: Transaction, meeting: Meeting, session: Session | Non
     It covers one session, or the whole meeting if `session` is None.
     """
     votes = (vote for vote in list_votes_held(tx, meeting) if vote.state is not VoteState.VOID)
-    return {
+    entered = {
         read_unit_id(ballot.unit): vote.id
         for vote in votes
         if vote.rule.entered_in_room
@@ -82,6 +82,8 @@ def find_entered_votes(tx: Transaction, meeting: Meeting, session: Session | Non
         if ballot.is_recorded
         and (session is None or session == _find_session_at(tx, meeting, ballot.cast_at))
     }
+    merged = tx.organisations.map_merged()  # a ballot keeps its unit when two profiles are merged
+    return {merged.get(voter_id, voter_id): vote_id for voter_id, vote_id in entered.items()}
 
 
 def _find_session_at(tx: Transaction, meeting: Meeting, at: datetime) -> Session | None:

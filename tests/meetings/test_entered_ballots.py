@@ -15,6 +15,7 @@ from bot.facts.vote_figures import find_counted_ballots
 from bot.facts.votes import list_open_votes, read_vote
 from bot.minutes.cards.full_text import render_edition
 from bot.minutes.content import parse_content
+from bot.people.merging import merge_members
 from bot.ports import Transaction
 from bot.requests import Args, split_command
 from bot.views import Card, Choice, Form
@@ -402,6 +403,17 @@ def test_a_member_whose_entered_ballot_counts_cannot_be_called_absent(club: Make
     for line in ("attendance 1 Maud absent", "correct-attendance 1 Maud absent"):
         club.later(hours=2)
         assert "A ballot was entered for Maud in vote 1" in refuse(club, line)
+
+
+def test_an_entered_ballot_keeps_a_member_present_after_a_merge(club: Makers) -> None:
+    ask_room(club, FIVE)
+    club.does("Sam", "ballot 1 Maud yes")
+    maud, noor = (club.do(lambda tx, n=name: tx.people.find_by_name(n)[0]) for name in ("Maud", "Noor"))
+    club.do(lambda tx: merge_members(tx, maud, noor, noor.id))
+    club.does("Sam", "meeting close")
+    club.later(hours=2)
+
+    assert "A ballot was entered for" in refuse(club, f"attendance 1 #{noor.id} absent")
 
 
 def test_a_mistaken_mark_can_go_once_the_vote_is_cancelled(club: Makers) -> None:
