@@ -253,9 +253,9 @@ class _ImportPlanner:
     def _resolve_shared_email(self, line: PersonLine, organisation: str) -> PersonLine:
         """Returns the line, without its email address if that belongs to somebody else.
 
-        An address can sign in only one person. So if a couple shares one, the second person gets none. If the
-        address is known under another name, the plan gets a note. It also gets a question, unless the line's
-        name is known too.
+        If a couple shares an address, the second person gets none. Otherwise each could open the other's
+        sign-in link, and vote in their name. If the address is known under another name, the plan gets a
+        note. It also gets a question, unless the line's name is known too.
         """
         owner = self._people.find_by_email(line.mail, organisation)
         if owner is None or matches_name(owner, line) or self._listed_as.get(owner) == line.name:
