@@ -66,6 +66,7 @@ DELIVERY_CHECK_INTERVAL = timedelta(hours=1)
 MAX_DELIVERY_TIME = timedelta(days=1)
 """If a proposal has not reached its person after this time, Plenary can no longer reach them."""
 _HELD_EVENT = "enrolment-held"
+_LINK_HELD_EVENT = "link-held"
 
 type CodePayload = Mapping[str, Any]
 """What an invitation code grants: the "name", and perhaps a "member", an "organisation" and a "role".
@@ -106,9 +107,16 @@ def link_listed_person(tx: Transaction, member: Member, account: Identity, addre
     organisation_ids = {member.organisation_id, find_account_owner(tx, account)}
     if has_account(tx, listed) or not organisation_ids <= {None, listed.organisation_id}:
         return member
+    if tx.log.has_event(_LINK_HELD_EVENT, Key.MEMBER.of(listed.id)):
+        return member
     if tx.is_snapshot:
         raise NotIntroduced
     return _link(tx, member, listed, listed.id)
+
+
+def hold_link(tx: Transaction, listed: Member, actor_id: int) -> None:
+    """Stops `link_listed_person` for a member, whose address may be on somebody else's account."""
+    tx.log.append(_LINK_HELD_EVENT, Key.MEMBER.of(listed.id), {"member": listed.id}, actor_id)
 
 
 def hold_enrolment(tx: Transaction, member: Member) -> bool:

@@ -285,6 +285,8 @@ def _offer_missing_people(ctx: Context, vote: Vote) -> tuple[Text | None, Button
     if found is None:
         return None, None
     channel, count = found
+    if not (count or channel.is_loading):
+        return None, None
     if not ctx.is_allowed(Action.ADMINISTER):
         unnamed_channel = replace(channel, name="")  # the channel may be private
         return render_non_member_count(unnamed_channel, count, ctx.l10n), None

@@ -8,16 +8,18 @@ from pathlib import Path
 import pytest
 
 from bot.domain.expecting import expect
-from bot.domain.people.people import IdentityKey, Platform
+from bot.domain.people.people import IdentityKey, Member, Platform
+from bot.facts.lookalikes import list_pairs
 from bot.facts.votes import count_voting_members
 from bot.people.closed_accounts import record_account_status
+from bot.people.enrolment import enrol
 from bot.ports import Transaction, Uncertain
 from bot.requests import Args, ConversationKey, Hints
 from bot.sending import rate_limits
 from bot.sending.buckets import Rate
-from bot.views import Form, to_plain_text
+from bot.views import Form, Several, to_plain_text
 from tests.rigs.club import Club
-from tests.rigs.office import Office
+from tests.rigs.office import Office, as_card, as_form, read_untouched
 from tests.rigs.recorder import Recorder
 from tests.votes.garden_club import FILE
 
@@ -30,12 +32,13 @@ MOTION = "motion plenary “Raise the fee?”"
 class Directory(Recorder):
     asked: list[str] = field(default_factory=list)
     fails_at: str = ""
+    profiles: dict[str, Hints] = field(default_factory=dict)
 
     async def read_profile(self, user: str) -> Hints:
         if user == self.fails_at:
             raise Uncertain("status 503")
         self.asked.append(user)
-        return Hints(name=user, mail=f"{user.lower()}@example.org")
+        return self.profiles.get(user) or Hints(name=user, mail=f"{user.lower()}@example.org")
 
 
 class NewClub(Office):
@@ -69,7 +72,31 @@ class NewClub(Office):
         return {**dict(form.args), "people": ",".join(codes)}
 
     def send(self, fields: dict[str, str]) -> str:
-        return self.fills("Sam", "enrol-channel", fields)
+        card = as_card(self.asks("Sam", "enrol-channel", Args.from_form(fields)).view)
+        return f"{card.title}\n{to_plain_text(card.body)}"
+
+    def open_form(self) -> Form:
+        self.ticks()
+        return as_form(self.chats_form("Sam", "enrol-channel"))
+
+    def find_owner(self, user: str) -> Member:
+        return self.do(
+            lambda tx: tx.people.member(expect(tx.accounts.get(IdentityKey(*HERE, user))).member_id)
+        )
+
+    def lists(self, name: str, address: str = "") -> Member:
+        """Adds a member without an account."""
+
+        def add(tx: Transaction) -> Member:
+            member = tx.people.add(name, "en", "UTC")
+            tx.people.set(member.id, mail=address)
+            return enrol(tx, member)
+
+        return self.do(add)
+
+
+def list_options(form: Form) -> list[list[str]]:
+    return [[label for _, label in field.options] for field in form.inputs if isinstance(field, Several)]
 
 
 @pytest.fixture
@@ -138,14 +165,115 @@ def test_people_who_go_while_the_form_is_open_are_not_added(club: NewClub) -> No
     assert "No members were added" in club.send(fields)
 
 
-def test_an_invited_member_gets_their_account_and_no_second_vote(club: NewClub) -> None:
-    club.does("Sam", "invite Ana Ruiz ana@example.org")
+LISTED = pytest.mark.parametrize(
+    ("name", "address"),
+    [("Ana", "ana@example.org"), ("Ana", "ana@home.example"), ("Ana Ruiz", "ana@example.org")],
+)
+"""A listed member who shares the name, the address, or both with Ana's account."""
+
+
+@LISTED
+def test_a_listed_member_gets_their_account_and_no_second_vote(
+    club: NewClub, name: str, address: str
+) -> None:
+    listed = club.lists(name, address)
+    form = club.open_form()
+    assert list_options(form) == [[f"Ana in Slack is the listed {name}, {address}"], ["Ben"]]
+    assert "If you add everyone below, 3 members will be able to vote. Quorum: 2 of 3" in to_plain_text(
+        form.intro
+    )
+    assert "1 other person in the channel is not" in to_plain_text(club.chats("Sam", MOTION).body)
+
+    receipt = club.send(read_untouched(form))
+
+    for words in ("1 member added", "1 account was linked", "3 members can vote"):
+        assert words in receipt
+    assert club.find_owner("Ana").id == listed.id
+    assert club.list_offered() == []
+
+
+@LISTED
+def test_a_deselected_pair_is_a_task_and_is_not_linked(club: NewClub, name: str, address: str) -> None:
+    listed = club.lists(name, address)
+
+    assert "Ana was not added" in club.send({**read_untouched(club.open_form()), "pairs": ""})
+
+    club.writes("Ana", name="Ana", mail="ana@example.org")
+    ana = club.find_owner("Ana")
+    assert not ana.is_in_community
+    assert [(pair.newcomer.id, pair.known.id) for pair in club.do(list_pairs)] == [(ana.id, listed.id)]
+    assert club.list_offered(days=8) == []
+    club.does("Sam", f"not-same #{ana.id} as #{listed.id}")
+    assert club.do(count_voting_members) == 4
+
+
+def test_a_pair_is_not_linked_if_the_member_has_got_an_account_since(club: NewClub) -> None:
+    listed = club.lists("Ana", "ana@home.example")
+    fields = read_untouched(club.open_form())
+    club.writes("Annie", name="Ana", mail="ana@home.example")
+
+    club.send(fields)
+
+    assert [account.key.user for account in club.do(lambda tx: tx.accounts.of_member(listed.id))] == ["Annie"]
+    assert not club.do(lambda tx: tx.account_changes.list_pending())
+    assert club.list_offered() == ["Ana"]
+
+
+def test_the_preview_misses_nobody_if_only_pairs_are_left(club: NewClub) -> None:
+    club.lists("Ana")
+    club.lists("Ben")
+
+    assert list_options(club.open_form()) == [
+        ["Ana in Slack is the listed Ana", "Ben in Slack is the listed Ben"]
+    ]
+    assert club.chats("Sam", MOTION).buttons[0].label == "Open voting"
+
+
+@pytest.mark.parametrize(
+    "profile", [Hints(name="Sam"), Hints(name="Ana"), Hints(name="Ben", mail="ana@example.org")]
+)
+def test_a_lookalike_of_somebody_with_an_account_waits_and_is_not_counted(
+    club: NewClub, profile: Hints
+) -> None:
+    club.slack.profiles["Ben"] = profile
+    form = club.open_form()
+    assert "2 members will be able to vote" in to_plain_text(form.intro)
+    assert f"{profile.name} will not be added yet" in to_plain_text(form.intro)
+
+    receipt = club.send(read_untouched(form))
+
+    for words in ("1 member added", "2 members can vote", f"{profile.name} was not added"):
+        assert words in receipt
+    assert len(club.do(list_pairs)) == 1
+
+
+@pytest.mark.parametrize(("name", "linked"), [("Ben", ["Ben"]), ("The Nairs", [])])
+def test_an_address_that_two_people_share_is_linked_only_with_the_name(
+    club: NewClub, name: str, linked: list[str]
+) -> None:
+    club.slack.profiles = {user: Hints(name=user, mail="nairs@example.org") for user in ("Ana", "Ben")}
+    listed = club.lists(name, "nairs@example.org")
+
+    assert "No members were added" in club.send(read_untouched(club.open_form()))
+
+    assert [account.key.user for account in club.do(lambda tx: tx.accounts.of_member(listed.id))] == linked
+    assert len(club.do(list_pairs)) == 2 - len(linked)
+
+
+def test_the_address_of_a_listed_member_who_has_left_is_not_offered(club: NewClub) -> None:
+    club.lists("Ana Ruiz", "ana@example.org")
+    club.does("Sam", "left Ana Ruiz")
+
     assert club.list_offered() == ["Ben"]
 
-    club.send(club.choose("Ben"))
 
-    assert club.do(count_voting_members) == 3
-    assert not club.do(lambda tx: tx.people.list_without_account())
+def test_somebody_who_was_declared_different_is_a_real_addition(club: NewClub) -> None:
+    listed = club.lists("Ana")
+    club.writes("Ana", name="Ana")
+    ana = club.find_owner("Ana")
+    club.do(lambda tx: tx.people.mark_different(ana.id, listed.id))
+
+    assert list_options(club.open_form()) == [["Ana", "Ben"]]
 
 
 def test_lookups_go_on_after_a_failure_and_the_preview_says_that_they_are_not_done(club: NewClub) -> None:

@@ -5,14 +5,17 @@ A club is a community whose members are people rather than organisations. Plenar
 are not members, never were, and have not been left out. Anybody whom the secretary does not select is left
 out, and is not offered again.
 
+Somebody who looks like a member without an account is shown with them as a *pair*, which the form links. Any
+other lookalike, and a pair that is not selected, waits on the secretariat's to-do list.
+
 A `ChannelPerson` is an account in a roster. Its `key` identifies the account, its `code` is a short id for
 forms, and its `hints` are its profile on the platform, such as the email address.
 
 The preview of a vote's draft can lead here. The replies then lead back to that draft.
 """
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
@@ -22,18 +25,24 @@ from bot.domain.profiles import Body, Roll
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.channel_people import (
+    Addition,
     can_add_members_from,
+    count_new_members,
     find_channel_with_people_to_add,
     list_club_channels,
     list_undecided_people,
+    plan_additions,
 )
+from bot.facts.tasks import join_names
 from bot.facts.votes import count_voting_members
-from bot.people.picked import register_person
-from bot.ports.rosters import ChannelPerson, ClubChannel
+from bot.people.picked import add_person
+from bot.ports.rosters import ClubChannel
 from bot.requests import Reply
 from bot.views import Button, Form, Spans, Style, Text, join_sentences
 from bot.votes.cards.channel_people import (
     ADD_PEOPLE_COMMAND,
+    PAIRS_FIELD,
+    build_pairs_input,
     build_people_input,
     name_channel,
     render_non_member_count,
@@ -52,6 +61,15 @@ OFFERED_FIELD = "offered"
 
 Submitting the form affects only them, so that somebody who enters the channel later is not left out.
 """
+
+
+@dataclass(slots=True)
+class _Receipt:
+    """What a submitted form has done."""
+
+    added_count: int = 0
+    linked_count: int = 0
+    waiting_names: list[str] = field(default_factory=list)
 
 
 def _require_club(ctx: Context) -> None:
@@ -97,10 +115,9 @@ def add_people(ctx: Context) -> Reply:
             title, ctx.l10n.text("Check that Plenary has been added to the channel."), retry_button
         )
     if OFFERED_FIELD in ctx.request.args.fields:
-        added_count = _store_choice(ctx, channel)
-        return _show_receipt(ctx, channel, added_count)
-    if people := list_undecided_people(ctx.tx, channel):
-        return Reply(_build_form(ctx, channel, people))
+        return _show_receipt(ctx, channel, _store_choice(ctx, channel))
+    if additions := _plan(ctx, channel):
+        return Reply(_build_form(ctx, channel, additions))
     if channel.is_loading:
         title = ctx.l10n.words("Looking up the people in {channel}", channel=name)
         note = ctx.l10n.text("This can take a few minutes for a large channel.")
@@ -167,33 +184,52 @@ def _build_args(ctx: Context, channel: ClubChannel) -> dict[str, str]:
     return args
 
 
-def _build_form(ctx: Context, channel: ClubChannel, people: Sequence[ChannelPerson]) -> Form:
+def _plan(ctx: Context, channel: ClubChannel) -> list[Addition]:
+    return plan_additions(ctx.tx, list_undecided_people(ctx.tx, channel))
+
+
+def _build_form(ctx: Context, channel: ClubChannel, additions: Sequence[Addition]) -> Form:
     l10n = ctx.l10n
-    offered = people[:MAX_PEOPLE_IN_FORM]
-    total = count_voting_members(ctx.tx) + len(offered)
+    offered = additions[:MAX_PEOPLE_IN_FORM]
+    total = count_voting_members(ctx.tx) + count_new_members(offered)
     voter_count_text = l10n.count(
         "If you add everyone below, {count} member will be able to vote.",
         "If you add everyone below, {count} members will be able to vote.",
         total,
     )
     intro = [l10n.paragraph(*join_sentences(voter_count_text, _describe_new_quorum(ctx, total)))]
+    if waiting := [addition.person for addition in offered if addition.must_wait]:
+        intro.append(
+            l10n.count_text(
+                "{names} will not be added yet, because somebody else has the same name or email address. "
+                "You can decide on the secretariat’s to-do list afterwards.",
+                "{names} will not be added yet, because others have the same names or email addresses. "
+                "You can decide on the secretariat’s to-do list afterwards.",
+                len(waiting),
+                names=join_names([person.hints.name or person.key.user for person in waiting], l10n),
+            )
+        )
     if channel.is_loading:
-        intro.append(render_non_member_count(channel, len(people), l10n))
-    elif len(people) > len(offered):
+        intro.append(render_non_member_count(channel, count_new_members(additions), l10n))
+    elif len(additions) > len(offered):
         intro.append(
             l10n.text(
                 "Showing the first {shown} of {total} people. You can add the rest afterwards.",
                 shown=len(offered),
-                total=len(people),
+                total=len(additions),
             )
         )
-    hidden_fields = {**_build_args(ctx, channel), OFFERED_FIELD: ",".join(person.code for person in offered)}
+    hidden_fields = {**_build_args(ctx, channel), OFFERED_FIELD: ",".join(entry.code for entry in offered)}
     title = l10n.words("Add as members")
-    inputs = (build_people_input(channel, offered, l10n),)
+    inputs = []
+    if pairs := [addition for addition in offered if addition.listed]:
+        inputs.append(build_pairs_input(pairs, l10n))
+    if people := [addition.person for addition in offered if not addition.listed]:
+        inputs.append(build_people_input(channel, people, l10n))
     return Form(
         title,
         ADD_PEOPLE_COMMAND,
-        inputs,
+        tuple(inputs),
         submit=title,
         language=ctx.language,
         args=tuple(hidden_fields.items()),
@@ -217,73 +253,79 @@ def _describe_new_quorum(ctx: Context, member_count: int) -> Spans:
     return ctx.l10n.phrase(describe_quorum(rules.quorum, member_count))
 
 
-def _store_choice(ctx: Context, channel: ClubChannel) -> int:
-    """Adds the selected people, leaves out the others in the form, and returns the number of new members."""
+def _store_choice(ctx: Context, channel: ClubChannel) -> _Receipt:
+    """Links the selected pairs, adds the selected people, and leaves out the other people in the form.
+
+    Somebody whose pair has changed since the form was opened stays undecided, because their code differs.
+    """
     tx = ctx.tx
     fields = ctx.request.args.fields
     offered_codes = set(fields[OFFERED_FIELD].split(","))
-    selected_codes = set(fields.get("people", "").split(","))
+    selected_codes = {code for name in ("people", PAIRS_FIELD) for code in fields.get(name, "").split(",")}
     tx.groups.lock(tx.groups.plenary.id)  # two secretaries may send the form at once
-    people = [person for person in list_undecided_people(tx, channel) if person.code in offered_codes]
-    for person in people:
-        if person.code in selected_codes:
-            _register_account(ctx, channel, person)
+    receipt = _Receipt()
+    for addition in _plan(ctx, channel):
+        if addition.code not in offered_codes:
+            continue
+        is_selected = addition.code in selected_codes
+        if not (is_selected or addition.listed):
+            tx.channel_people.leave_out(addition.person.key)
+            continue
+        member = add_person(ctx, addition, channel.key, is_same=is_selected)
+        # The roster only keeps a person's profile until the secretary has decided on them.
+        tx.channel_people.delete_profile(addition.person.key)
+        if not member.is_in_community:
+            receipt.waiting_names.append(member.name)
+        elif addition.listed:
+            receipt.linked_count += 1
         else:
-            tx.channel_people.leave_out(person.key)
-    _connect_imported_members(ctx, channel)
-    return sum(person.code in selected_codes for person in people)
+            receipt.added_count += 1
+    return receipt
 
 
-def _connect_imported_members(ctx: Context, channel: ClubChannel) -> None:
-    """Gives imported members their account in the channel, so that they are asked to vote too.
-
-    It matches by email address, and only if exactly one member has that address.
-    """
-    ids_without_account = {
-        member.id for member in ctx.tx.people.list_without_account() if member.organisation_id
-    }
-    if not ids_without_account:
-        return
-    for person in ctx.tx.channel_people.list_people(channel):
-        owners = ctx.tx.people.find_by_email(person.hints.mail) if person.hints.mail else ()
-        if len(owners) == 1 and owners[0].id in ids_without_account:
-            ids_without_account.remove(owners[0].id)
-            _register_account(ctx, channel, person)
-
-
-def _register_account(ctx: Context, channel: ClubChannel, person: ChannelPerson) -> None:
-    """Stores a person and their account as if they had sent this request from the channel themselves."""
-    their_request = replace(ctx.request, identity=person.key, conversation=channel.key, hints=person.hints)
-    register_person(ctx.tx, their_request, ctx.localizers)
-    # The roster only keeps a person's profile until the secretary has decided on them.
-    ctx.tx.channel_people.delete_profile(person.key)
-
-
-def _show_receipt(ctx: Context, channel: ClubChannel, added_count: int) -> Reply:
+def _show_receipt(ctx: Context, channel: ClubChannel, receipt: _Receipt) -> Reply:
     """Replies with the new number of members and their quorum, in the draft's preview if there is one."""
     l10n = ctx.l10n
     title = l10n.words("No members were added")
-    if added_count:
-        title = l10n.count_words("{count} member added", "{count} members added", added_count)
+    if receipt.added_count:
+        title = l10n.count_words("{count} member added", "{count} members added", receipt.added_count)
     total = count_voting_members(ctx.tx)
     quorum = _describe_new_quorum(ctx, total)
-    notes = _warn_about_open_votes(ctx) if added_count else ()
+    notes = tuple(_list_notes(ctx, receipt))
     if vote := _find_draft(ctx):
-        receipt = l10n.paragraph(*join_sentences((title, "."), quorum))
-        return preview_draft(ctx, vote, read_profile(ctx.tx, vote), notices=(receipt, *notes))
+        summary = l10n.paragraph(*join_sentences((title, "."), quorum))
+        return preview_draft(ctx, vote, read_profile(ctx.tx, vote), notices=(summary, *notes))
     voter_count_text = l10n.count("{count} member can vote.", "{count} members can vote.", total)
     body = (l10n.paragraph(*join_sentences(voter_count_text, quorum)), *notes)
-    remaining = len(list_undecided_people(ctx.tx, channel))
+    remaining = _plan(ctx, channel)
     if not remaining and not channel.is_loading:
         return ctx.show(title, *body, ctx.button("People", "people"))
     more_button = ctx.button(
         "Add remaining people", ADD_PEOPLE_COMMAND, str(channel.id), style=Style.PRIMARY, form=True
     )
+    count = count_new_members(remaining)
+    missing = render_non_member_count(channel, count, l10n) if count or channel.is_loading else None
     # `as_step` lets the result of the button replace this reply.
-    return ctx.show(title, *body, render_non_member_count(channel, remaining, l10n), more_button).as_step()
+    return ctx.show(title, *body, missing, more_button).as_step()
 
 
-def _warn_about_open_votes(ctx: Context) -> tuple[Text, ...]:
-    if not ctx.tx.votes.list_live_in_group(ctx.tx.groups.plenary.id):
-        return ()
-    return (ctx.l10n.text("New members cannot take part in votes that are already open.", Style.NOTICE),)
+def _list_notes(ctx: Context, receipt: _Receipt) -> Iterator[Text]:
+    l10n = ctx.l10n
+    if receipt.linked_count:
+        yield l10n.count_text(
+            "{count} account was linked to a member who was already on the list.",
+            "{count} accounts were linked to members who were already on the list.",
+            receipt.linked_count,
+        )
+    if receipt.waiting_names:
+        yield l10n.count_text(
+            "{names} was not added, because a member has the same name or email address. "
+            "Decide on the secretariat’s to-do list.",
+            "{names} were not added, because members have the same names or email addresses. "
+            "Decide on the secretariat’s to-do list.",
+            len(receipt.waiting_names),
+            Style.NOTICE,
+            names=join_names(receipt.waiting_names, l10n),
+        )
+    if receipt.added_count and ctx.tx.votes.list_live_in_group(ctx.tx.groups.plenary.id):
+        yield l10n.text("New members cannot take part in votes that are already open.", Style.NOTICE)

@@ -152,6 +152,15 @@ def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
     return Reply(ctx.l10n.card(proposal.title, *body, *buttons), is_question=True)
 
 
+def ask_before_command(ctx: Context, proposal: Proposal, hidden: Mapping[str, str]) -> Reply:
+    """Returns a form with the proposal's inputs, which sends all values again and the fields `hidden`.
+
+    It confirms nothing else, so the command can still ask its own question.
+    """
+    values = {**_serialise_values(ctx), **hidden}
+    return Reply(_build_question_form(ctx, proposal, values, intro=()), is_question=True)
+
+
 def _build_agreement(ctx: Context, proposal: Proposal) -> dict[str, str]:
     """Returns the extra values that are sent if the sender agrees."""
     return {

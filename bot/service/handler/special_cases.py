@@ -35,6 +35,8 @@ A voter who is too late is offered the vote's result. It may not be ready yet, b
 """
 COMMANDS_SHOWING_TIME_ZONES = frozenset({"call"})
 """The confirmations of these commands already repeat a time that was typed for another time zone."""
+COMMANDS_TAKING_LOOKALIKES = frozenset({"same", "not-same", "confirm", "refuse", "person", "forget", "keep"})
+"""These commands are about the picked profile itself, so they also run for a lookalike who has to wait."""
 SECRET_PARAMS = ("choice", "code")
 """The values of these parameters are never quoted in a reply."""
 OUTDATED_FORM_FIELDS = {"correct": "text-.+", "item": "change", "links": "edit"}

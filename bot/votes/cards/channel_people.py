@@ -11,8 +11,10 @@ arrived, and `is_unreadable` if fetching it has failed. `person.hints` is the pr
 from collections import Counter
 from collections.abc import Sequence
 
+from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
 from bot.facts.channel_people import (
+    Addition,
     can_add_members_from,
     find_channel_with_people_to_add,
     list_club_channels,
@@ -25,6 +27,7 @@ from bot.requests import Request
 from bot.views import Button, Several, Text
 
 ADD_PEOPLE_COMMAND = "enrol-channel"
+PAIRS_FIELD = "pairs"
 
 
 def name_channel(name: str, l10n: Localizer) -> str:
@@ -101,5 +104,30 @@ def build_people_input(channel: ClubChannel, people: Sequence[ChannelPerson], l1
         tuple(options),
         tuple(person.code for person in people),
         l10n.words("Deselect anyone who is not a member. They can still ask to join later."),
+        optional=True,
+    )
+
+
+def build_pairs_input(pairs: Sequence[Addition], l10n: Localizer) -> Several:
+    """Builds a list of the people who look like a member without an account. Everybody is selected."""
+    options = []
+    for pair in pairs:
+        listed = expect(pair.listed)
+        label = l10n.words(
+            "{person} in {platform} is the listed {member}",
+            person=pair.person.hints.name or pair.person.key.user,
+            platform=pair.person.key.platform.value.capitalize(),
+            member=", ".join(dict.fromkeys(filter(None, (listed.name, listed.mail)))),
+        )
+        options.append((pair.code, label))
+    return Several(
+        PAIRS_FIELD,
+        l10n.words("Already on the list of members"),
+        tuple(options),
+        tuple(pair.code for pair in pairs),
+        l10n.words(
+            "Each of these members gets the account, and keeps one vote. "
+            "Deselect a pair to decide later, on the secretariat’s to-do list."
+        ),
         optional=True,
     )
