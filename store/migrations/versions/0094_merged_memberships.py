@@ -6,7 +6,7 @@ It stays empty for the merges of earlier releases, because they have not moved t
 import sqlalchemy as sa
 from alembic import op
 
-revision = "0095"
+revision = "0094"
 down_revision = "0093"
 
 big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
