@@ -18,6 +18,7 @@ from bot.domain.keys import join_key
 from bot.domain.people.codes import INVITATION_LIFETIME, make_code
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text, hash_text
+from bot.facts.account_changes import find_granted_invitation
 from bot.facts.closed_accounts import is_only_listed, list_retained_accounts
 from bot.notifications.notification import Notification, RenderContext
 from bot.people.cards import code_mails as cards
@@ -74,11 +75,9 @@ def build_secret_email(mail: Notification, ctx: RenderContext) -> tuple[str, Car
     if ctx.tx.now >= ctx.deadline:
         return None
     if isinstance(mail, ProfileChangedMail):
-        return mail.address, render_announcement(ctx, mail.added_account_id)
+        return mail.address, render_announcement(ctx, mail.added_account_id, mail.added_name)
     if isinstance(mail, AddressCodeMail):
         return _build_verification_email(ctx)
-    if not has_trusted_address(ctx.tx, ctx.reader):
-        return None
     return _build_invitation_email(mail, ctx)
 
 
@@ -106,13 +105,13 @@ def make_sign_in_link(url: str) -> tuple[str, str]:
 
 
 def activate_sign_in_link(
-    tx: Transaction, code: str, member: Member, expires_at: datetime, *, is_listed: bool
+    tx: Transaction, code: str, member: Member, expires_at: datetime, *, verifies_address: bool
 ) -> None:
     """Stores the code of a sign-in link.
 
-    With `is_listed`, using the link also verifies the member's email address.
+    With `verifies_address`, using the link also verifies the member's email address.
     """
-    address_to_verify = member.mail if is_listed else ""
+    address_to_verify = member.mail if verifies_address else ""
     tx.codes.issue(code, "sign-in", {"member": member.id, "address": address_to_verify}, expires_at)
 
 
@@ -124,13 +123,14 @@ def _build_invitation_email(mail: Notification, ctx: RenderContext) -> tuple[str
     tx = ctx.tx
     member = ctx.reader
     l10n = ctx.l10n
-    if not is_only_listed(tx, member):
+    is_expected = is_only_listed(tx, member) and has_trusted_address(tx, member)
+    if not (member.mail and (is_expected or find_granted_invitation(tx, member.id))):
         return None  # they have joined in another way
     if isinstance(mail, InvitationMail) and member.organisation_id is None:
         return None  # they were removed while the email was in the outbox
     code, link = make_sign_in_link(ctx.url)
     expires_at = ctx.deadline
-    activate_sign_in_link(tx, code, member, expires_at, is_listed=True)
+    activate_sign_in_link(tx, code, member, expires_at, verifies_address=True)
     if isinstance(mail, InvitationMail):
         return member.mail, cards.render_invitation(tx, member, mail.find_inviter(tx), link, expires_at, l10n)
     return member.mail, cards.render_welcome(tx, link, expires_at, l10n)

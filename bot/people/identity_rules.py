@@ -5,7 +5,7 @@
 3. A secretary only proposes: `propose_merge`, `propose_address`, `propose_invitation`, and then `agree`,
    `decline` or `check_deadline`.
 4. A code opens one profile, and not for its issuer: `issue_code`, `find_invited` and `accept_code`.
-5. Any listed address gets a sign-in link. That changes no account, and is in `sign_in_links.py`.
+5. Any listed address gets a sign-in link, which `sign_in_links.py` sends: `verify_address`.
 6. Nobody takes another member's name: `find_name_holder`.
 
 No other module merges two members. `bot.facts.lookalikes` explains a *pair*, and an `AccountChange` is a
@@ -33,9 +33,9 @@ from bot.domain.people.people import Identity, Member, check_name
 from bot.domain.profiles import Secrecy
 from bot.domain.refusal import Refusal, command_hint, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.votes.votes import LIVE_STATES
+from bot.domain.votes.votes import LIVE_STATES, Vote
 from bot.facts.account_changes import can_be_asked, find_granted_invitation, list_pending_about
-from bot.facts.closed_accounts import can_still_sign_in
+from bot.facts.closed_accounts import can_still_sign_in, is_only_listed
 from bot.facts.lookalikes import (
     Pair,
     find_pair,
@@ -61,8 +61,10 @@ from bot.people.merging import merge_members
 from bot.ports import Transaction
 from bot.ports.people import NotIntroduced
 from bot.ports.timers import TimerKind
+from bot.votes.merged_voters import lock_places
 
-DELIVERY_CHECK_INTERVAL = timedelta(hours=1)
+CHECK_INTERVAL = timedelta(hours=1)
+"""How long a proposal waits before Plenary looks again whether it was delivered, or a vote has closed."""
 MAX_DELIVERY_TIME = timedelta(days=1)
 """If a proposal has not reached its person after this time, Plenary can no longer reach them."""
 _HELD_EVENT = "enrolment-held"
@@ -111,6 +113,7 @@ def link_listed_person(tx: Transaction, member: Member, account: Identity, addre
         return member
     if tx.is_snapshot:
         raise NotIntroduced
+    announce_account(tx, listed, member)
     return _link(tx, member, listed, listed.id)
 
 
@@ -249,7 +252,7 @@ def propose_merge(
     if not people:
         for person in (duplicate, survivor):
             if has_left(tx, person):  # their ballots still count, and the secretary may have removed them
-                _limit_accounts(tx, person.id)
+                _limit_accounts(tx, person.id, _list_open_votes(tx))
         return _link_and_tell(tx, duplicate, survivor, secretary.id)
     earlier = [c for c in list_pending_about(tx, duplicate.id, survivor.id) if c.kind is ChangeKind.MERGE]
     if earlier:
@@ -337,8 +340,10 @@ def _count_from_proposal(tx: Transaction, change: AccountChange) -> None:
 
 
 def _set_timer(tx: Transaction, change: AccountChange) -> None:
-    at = change.due_at or tx.now + DELIVERY_CHECK_INTERVAL
-    tx.timers.set(join_key(TimerKind.ACCOUNT_CHANGE, change.id), TimerKind.ACCOUNT_CHANGE, change.id, at)
+    at = change.due_at or tx.now + CHECK_INTERVAL
+    tx.timers.ensure_due_by(
+        join_key(TimerKind.ACCOUNT_CHANGE, change.id), TimerKind.ACCOUNT_CHANGE, change.id, at
+    )
 
 
 def check_deadline(tx: Transaction, change_id: int) -> None:
@@ -376,6 +381,8 @@ def decline(tx: Transaction, change: AccountChange) -> None:
     details = {"member": change.member_id, "change": change.kind.value}
     tx.log.append("account-change-declined", Key.MEMBER.of(change.member_id), details, change.member_id)
     _report_end(tx, change)
+    if change.kind is ChangeKind.LINK:  # only the secretariat can end the newcomer's wait now
+        ask_secretariat(tx, list_closest_pairs(tx, tx.people.member(expect(change.other_id))))
 
 
 def withdraw(tx: Transaction, change: AccountChange) -> None:
@@ -401,6 +408,8 @@ def _settle(tx: Transaction, change: AccountChange, state: ChangeState, account:
     if other and find_merging_obstacle(tx, other, person):  # one has joined another organisation meanwhile
         withdraw(tx, change)
         return
+    if other and _wait_for_votes(tx, parts, person, other):
+        return
     for part in parts:
         tx.account_changes.mark_applied(part.id)
     if other:
@@ -411,10 +420,29 @@ def _settle(tx: Transaction, change: AccountChange, state: ChangeState, account:
         _report_end(tx, change)
 
 
+def _wait_for_votes(tx: Transaction, parts: Sequence[AccountChange], one: Member, other: Member) -> bool:
+    """Extends the time to answer while a merge without agreement would remove a place from an open vote.
+
+    Returns whether it did. Otherwise a secretary could discard the ballot of anybody who is away.
+    """
+    unanswered = [part for part in parts if part.state is ChangeState.UNANSWERED]
+    all_places = lock_places(tx, one, other) if unanswered else ()
+    ends = [places.vote.closes_at for places in all_places if places.of_survivor and places.of_duplicate]
+    if not ends:
+        return False
+    for part in unanswered:
+        tx.account_changes.set_state(part.id, ChangeState.OPEN)
+        tx.account_changes.set_due_time(part.id, max(tx.now, *ends) + CHECK_INTERVAL)
+        _set_timer(tx, _reload(tx, part))
+    return True
+
+
 def _apply_merge(tx: Transaction, parts: Sequence[AccountChange], account: Identity | None) -> None:
     for part in parts:
         if part.state is ChangeState.UNANSWERED:
-            _limit_accounts(tx, part.member_id)
+            # In a vote in which they have no place, the other profile keeps its own from its own accounts.
+            votes = [vote for vote in _list_open_votes(tx) if tx.voters.find_unit_of(vote, part.member_id)]
+            _limit_accounts(tx, part.member_id, votes)
     last = parts[-1]
     survivor, duplicate = tx.people.member(last.member_id), tx.people.member(expect(last.other_id))
     _link_and_tell(tx, duplicate, survivor, survivor.id, agreed_from=account)
@@ -423,7 +451,7 @@ def _apply_merge(tx: Transaction, parts: Sequence[AccountChange], account: Ident
 def _apply_to_person(tx: Transaction, change: AccountChange, account: Identity | None) -> None:
     """Applies a new address or an invitation."""
     if change.state is ChangeState.UNANSWERED:
-        _limit_accounts(tx, change.member_id)
+        _limit_accounts(tx, change.member_id, _list_open_votes(tx))
     person = tx.people.member(change.member_id)
     if change.address:
         _change_address(tx, person, change.address, change.proposer_id, account)
@@ -450,12 +478,16 @@ def _report_end(tx: Transaction, change: AccountChange) -> None:
     ChangeEnded(change.id).send(tx, [reader_id], key=join_key(ChangeEnded.name, change.id))
 
 
-def _limit_accounts(tx: Transaction, member_id: int, *, only_secret_votes: bool = False) -> None:
-    """Keeps all accounts that the member gets from now on out of the votes that are open now."""
+def _limit_accounts(tx: Transaction, member_id: int, votes: Sequence[Vote]) -> None:
+    """Keeps all accounts that the member gets from now on out of these votes."""
     account_ids = [account.id for account in tx.accounts.of_member(member_id)]
-    for vote in tx.votes.list_in_state(states=LIVE_STATES):
-        if not (only_secret_votes and vote.rule.secrecy is Secrecy.OPEN):
-            tx.account_changes.limit_accounts(member_id, vote.id, account_ids)
+    for vote in votes:
+        tx.account_changes.limit_accounts(member_id, vote.id, account_ids)
+
+
+def _list_open_votes(tx: Transaction, *, only_secret: bool = False) -> list[Vote]:
+    votes = tx.votes.list_in_state(states=LIVE_STATES)
+    return [vote for vote in votes if not (only_secret and vote.rule.secrecy is Secrecy.OPEN)]
 
 
 # Rule 4: a code opens one profile, and not for its issuer.
@@ -566,7 +598,8 @@ def accept_code(tx: Transaction, payload: CodePayload, sender: Member) -> Member
 def _use_invitation(tx: Transaction, invited: Member) -> None:
     """Limits the account that comes with a code, because the secretary who has seen it may be its owner."""
     granted = find_granted_invitation(tx, invited.id)
-    _limit_accounts(tx, invited.id, only_secret_votes=not granted or granted.state is ChangeState.AGREED)
+    is_unagreed = granted is not None and granted.state is ChangeState.UNANSWERED
+    _limit_accounts(tx, invited.id, _list_open_votes(tx, only_secret=not is_unagreed))
     if granted:
         tx.account_changes.set_state(granted.id, ChangeState.USED)
 
@@ -575,6 +608,26 @@ def open_profile(tx: Transaction, sender: Member, profile: Member) -> Member:
     """Gives a profile the accounts of somebody who has entered its code, and tells its old accounts."""
     announce_account(tx, profile, sender)
     return _link(tx, sender, profile, profile.id)
+
+
+# Rule 5: any listed address gets a sign-in link.
+
+
+def verify_address(tx: Transaction, member: Member, *, is_signed_in: bool) -> None:
+    """Records that somebody has opened a link that was sent to the member's address.
+
+    A secretary may have typed that address. So if the member has an account already, and is not signed in
+    with it in this browser, the link counts like a code that a secretary has seen.
+    """
+    is_new = tx.mailboxes.get(member.id).address != member.mail
+    if is_new and not is_signed_in and not is_only_listed(tx, member):
+        announce_address(tx, member, member.mail, agreed_from=None)
+        _use_invitation(tx, member)
+    elif is_only_listed(tx, member) and find_granted_invitation(
+        tx, member.id
+    ):  # their old accounts are closed
+        _use_invitation(tx, member)
+    tx.mailboxes.confirm(member.id, member.mail)
 
 
 # Rule 6: nobody takes another member's name.

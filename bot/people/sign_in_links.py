@@ -1,7 +1,7 @@
 """Sends a sign-in link to the people whose email address somebody has typed on the sign-in page.
 
-The link goes by email if the address is certain to be the person's (`has_trusted_address`), and otherwise to
-their chat. It is created when the message is sent, and only its hash is stored.
+The link goes by email if the address is certain to be the person's (`has_trusted_address`) or they have no
+chat, and otherwise to their chat. It is created when the message is sent, and only its hash is stored.
 """
 
 from collections.abc import Callable
@@ -10,7 +10,6 @@ from urllib.parse import quote
 from bot.domain.people.codes import SIGN_IN_LINK_LIFETIME
 from bot.domain.people.people import Member
 from bot.facts.addresses import build_account_address, build_email_address
-from bot.facts.closed_accounts import is_only_listed
 from bot.notifications.notification import RenderContext
 from bot.people.cards.code_mails import SignInMail, render_sign_in
 from bot.people.code_mails import (
@@ -60,7 +59,9 @@ def find_link_address(
         for account in tx.accounts.of_member(member.id)
         if account.is_in_chat and not account.unreachable
     ]
-    if member.mail and has_trusted_address(tx, member):
+    # Somebody who came with a code has no chat, and has their address from the secretary's list.
+    has_only_browser = not any(account.is_in_chat for account in tx.accounts.of_member(member.id))
+    if member.mail and (has_only_browser or has_trusted_address(tx, member)):
         addresses.insert(0, build_email_address(member.mail, member))
     broken = tx.senders.list_broken()
     usable = (address for address in addresses if can_send_link(address.connection))
@@ -73,8 +74,7 @@ def issue_link(mail: SignInMail, ctx: RenderContext, address: Address) -> Card:
     member = ctx.reader
     is_email = address.connection == EMAIL_CONNECTION
     code, link = make_sign_in_link(ctx.url)
-    is_listed = is_email and is_only_listed(tx, member)
-    activate_sign_in_link(tx, code, member, tx.now + SIGN_IN_LINK_LIFETIME, is_listed=is_listed)
+    activate_sign_in_link(tx, code, member, tx.now + SIGN_IN_LINK_LIFETIME, verifies_address=is_email)
     if mail.path:
         link += f"&to={quote(mail.path)}"
     is_shared = is_email and len(_list_address_owners(tx, member.mail)) > 1

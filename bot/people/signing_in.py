@@ -14,20 +14,21 @@ from bot.domain.people.codes import normalise_code
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.facts.closed_accounts import is_only_listed
 from bot.people.delegates import activate_pending_delegations
-from bot.people.identity_rules import accept_code, is_spent
+from bot.people.identity_rules import accept_code, is_spent, verify_address
 from bot.ports import Transaction
 from bot.requests import Hints
 
 
-def sign_in(tx: Transaction, code: str, hints: Hints) -> IdentityKey | None:
+def sign_in(tx: Transaction, code: str, hints: Hints, signed_in_id: int | None = None) -> IdentityKey | None:
     """Uses up the code of a sign-in link or an invitation.
 
-    It returns the key of the member's browser account, or None if the code is not valid.
+    It returns the key of the member's browser account, or None if the code is not valid. `signed_in_id` is
+    the member who is already signed in in this browser, if any.
     """
     code = normalise_code(code)
     payload = tx.codes.use(code, "sign-in")
     if payload is not None:
-        return _sign_in_by_link(tx, payload, hints)
+        return _sign_in_by_link(tx, payload, hints, signed_in_id)
     payload = tx.codes.use(code, "invitation")
     if payload is None or is_spent(tx, payload):
         return None
@@ -42,7 +43,9 @@ def is_invitation_code(tx: Transaction, code: str) -> bool:
     return tx.codes.peek(normalise_code(code), "invitation") is not None
 
 
-def _sign_in_by_link(tx: Transaction, payload: Mapping[str, Any], hints: Hints) -> IdentityKey | None:
+def _sign_in_by_link(
+    tx: Transaction, payload: Mapping[str, Any], hints: Hints, signed_in_id: int | None
+) -> IdentityKey | None:
     """Returns the browser account for a sign-in link.
 
     It returns None if the link's member has since been merged into another.
@@ -54,7 +57,7 @@ def _sign_in_by_link(tx: Transaction, payload: Mapping[str, Any], hints: Hints) 
     except LookupError:
         return None
     if member.mail and payload.get("address") == member.mail:
-        tx.mailboxes.confirm(member.id, member.mail)
+        verify_address(tx, member, is_signed_in=signed_in_id == member.id)
     return _find_or_add_web_account(tx, member, hints)
 
 

@@ -75,11 +75,11 @@ class Account:
     name: str
     mail: str
 
-    def sends(self, command: str, args: Args) -> Card:
+    def sends(self, command: str, args: Args, *, is_addressed: bool = True) -> Card:
         here = ConversationKey(self.key.platform, self.key.tenant, f"D{self.key.user}", personal=True)
         hints = Hints(name=self.name, mail=self.mail)
         request = Request(
-            f"request-{next(_NUMBERS)}", self.key, here, command, args, hints=hints, is_addressed=True
+            f"request-{next(_NUMBERS)}", self.key, here, command, args, hints=hints, is_addressed=is_addressed
         )
         return as_card(self.community.replies(request).view)
 
@@ -88,6 +88,10 @@ class Account:
 
     def says(self, text: str) -> str:
         return read_view(self.types(text))
+
+    def chats(self, text: str) -> str:
+        """Writes without `/wg`."""
+        return read_view(self.sends(*split_command(text), is_addressed=False))
 
     def presses(self, card: Card, label: str) -> Card:
         button = next(button for button in card.buttons if button.label == label)

@@ -12,8 +12,10 @@ from bot.domain.refusal import Refusal
 from bot.people.closed_accounts import record_account_status
 from bot.people.identity_rules import issue_operator_code
 from bot.people.sign_in_links import send_sign_in_link
+from bot.people.signing_in import sign_in
 from bot.people.start_codes import issue_start_code
 from bot.ports import ContentRejected
+from bot.requests import Hints
 from tests.crowd.screens import read_view
 from tests.people.accounts_rig import TENANTS, Account, Community
 from tests.rigs.finding import code_in
@@ -97,7 +99,7 @@ def test_an_address_without_agreement_gives_no_vote_in_open_votes(club: Communit
         assert SHUT_OUT in account.says("vote 1 yes")
         assert SHUT_OUT in account.says("recuse 1")
     assert count_ballots(club, 1) == 1
-    assert "An account in Teams (Northstar Aid)" in ana.inbox
+    assert "The account “Mallory” in Teams (Northstar Aid)" in ana.inbox
     assert SHUT_OUT not in own_browser.says("vote 1 no") + ana.says("vote 1 no")
     open_vote(club)
     intruder.says("vote 2 yes")
@@ -375,3 +377,57 @@ def test_an_account_without_agreement_cannot_object_or_withdraw_her_objection(
 
     assert SHUT_OUT in intruder.says("retract 1")
     assert SHUT_OUT in intruder.says("object 1 It is too dry")
+
+
+def test_a_merge_without_agreement_removes_no_ballot_from_an_open_vote(club: Community, ana: Account) -> None:
+    sol, ben = club.secretary("Sol Okoye"), club.slack("Ben Okoro")
+    open_vote(club)
+    for account in (ana, ben):
+        account.says("vote 1 no")
+    club.sam.says(f"same {ana.reference} as {ben.reference} yes")
+    assert "1 change to a profile is waiting" in sol.says("secretariat")
+
+    club.passes(days=4)
+    assert SHUT_OUT not in ana.says("vote 1 no") + ben.says("vote 1 no")
+    assert ana.member != ben.member
+
+    club.passes(days=11)
+    assert "0 for, 2 against" in ana.says("result 1")
+    assert ana.member == ben.member
+
+
+def test_a_merge_without_any_answer_leaves_the_voter_her_own_account(club: Community, ana: Account) -> None:
+    open_vote(club)
+    other = club.teams("Annie")
+    club.sam.says(f"same {ana.reference} as {other.reference} yes")
+
+    club.passes(hours=73)
+
+    assert SHUT_OUT in other.says("vote 1 yes")
+    assert SHUT_OUT not in ana.says("vote 1 no")
+
+
+def test_an_agreed_invitation_is_emailed(club: Community) -> None:
+    ben = club.slack("Ben Okoro", "ben@example.org")
+    club.sam.chooses(f"invite Ben Okoro {NEW}", "Same person")
+    ben.answers("Yes, invite me")
+
+    (invitation,) = club.list_emails(NEW)
+
+    assert expect(club.browser(re.findall(r"code=([\w-]+)", invitation)[0])).member == ben.member
+
+
+@pytest.mark.parametrize("is_same_browser", [True, False])
+def test_somebody_who_came_with_a_code_gets_a_sign_in_link(club: Community, is_same_browser: bool) -> None:
+    maud = expect(club.browser(code_in(club.sam.chooses(f"invite Maud Lee {NEW}", "Show code"))))
+    open_vote(club, is_secret=True)
+    club.do(lambda tx: send_sign_in_link(tx, NEW))
+    code = re.findall(r"code=([\w-]+)", club.list_emails(NEW)[-1])[0]
+    signed_in_id = maud.member.id if is_same_browser else None
+
+    key = expect(club.do(lambda tx: sign_in(tx, code, Hints(), signed_in_id)))
+
+    # In another browser it may be the secretary, who has chosen the address.
+    assert (SHUT_OUT in Account(club, key, "", "").says("vote 1 yes")) is not is_same_browser
+    assert SHUT_OUT not in maud.says("vote 1 no")
+    assert club.do(lambda tx: tx.mailboxes.list_email_readers()) == [maud.member.id]

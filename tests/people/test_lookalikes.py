@@ -121,9 +121,9 @@ def test_a_stray_word_links_nothing(club: Community, ana: Account, word: str) ->
     second.chooses("home", "That is me")
     assert ana.messages
 
-    ana.says(word)
+    ana.chats(word)
     ana.says("link pending")
-    ana.says(word)
+    ana.chats(word)
 
     assert second.member != ana.member
 
@@ -195,7 +195,7 @@ def test_somebody_else_needs_a_secretary_and_is_then_told_apart(club: Community,
 
     assert "The secretariat has to confirm" in namesake.chooses("home", "I am somebody else")
     assert club.list_names() == ["Sam Lee", "Ana Reyes"]
-    assert "has said that they are somebody else" in club.sam.inbox
+    assert "The newcomer has said that they are somebody else" in club.sam.inbox
     club.sam.answers("Not the same person")
 
     assert club.list_names() == ["Sam Lee", "Ana Reyes", "Ana Reyes (2)"]
@@ -314,3 +314,38 @@ def test_a_former_member_keeps_their_name_if_a_namesake_joins(club: Community, a
 
     assert (ana.member.name, namesake.member.name) == ("Ana Reyes", "Ana Reyes")
     assert "somebody else" not in ana.inbox
+
+
+@pytest.mark.parametrize(("name", "is_told"), [("Jon Holt", True), ("pia", False)])
+def test_a_listed_person_is_told_if_their_address_links_another_name(
+    club: Community, name: str, is_told: bool
+) -> None:
+    club.sam.says("invite Pia Holt holt@example.org")
+
+    club.slack(name, "holt@example.org")
+
+    assert any(f"“{name}” in Slack" in email for email in club.list_emails("holt@example.org")) is is_told
+
+
+@pytest.mark.usefixtures("ana")
+@pytest.mark.parametrize(
+    ("word", "answer"), [("yes", "A question has been sent"), ("no", "you are somebody else")]
+)
+def test_the_newcomer_can_type_the_answer(club: Community, word: str, answer: str) -> None:
+    second = club.teams("Ana Reyes")
+    second.says("home")
+
+    assert answer in second.chats(word)
+
+
+def test_the_member_who_answers_like_the_newcomer_is_led_to_her_question(
+    club: Community, ana: Account
+) -> None:
+    second = club.teams("Ana Reyes")
+    second.chooses("home", "That is me")
+    assert ana.messages
+    assert "is waiting for your answer" in ana.says("that-is-me")
+
+    ana.presses(ana.types("link pending"), "Yes, link it")
+
+    assert second.member == ana.member

@@ -547,7 +547,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "account-change-undelivered": World.account_change,
     "account-change-ended": World.account_change,
     "same-person": World.lookalike,
-    "profile-changed": lambda w: (w.ana.id, ":"),
+    "profile-changed": lambda w: (w.ana.id, "::"),
     "name-kept": lambda w: w.ana.id,
     "accounts-joined": lambda w: w.ana.id,
     "accounts-apart": lambda w: w.ana.id,

@@ -23,7 +23,7 @@ from adapters.chat.rate_limits import RateLimits
 from adapters.web import session, unsent_forms
 from adapters.web.session import Session
 from adapters.web.site import Site
-from adapters.web.visits import sanitise_path
+from adapters.web.visits import Visit, sanitise_path
 from bot.domain.people.mail import parse_email_address
 from bot.domain.spelling import fold_text
 from bot.facts.prompts import list_secretary_ids
@@ -103,7 +103,7 @@ async def _handle_sign_in(site: Site, request: HttpRequest) -> Response:
         return site.redirect(f"/chat?{urlencode({'press': json.dumps(['link', code])})}")
     zone = form.get("zone", "")
     hints = Hints(locale=visit.l10n.language, zone=zone if zone in _list_zones() else "")
-    token = await site.store.run(lambda tx: _sign_in(tx, code, hints, visit.token)) if code else None
+    token = await site.store.run(lambda tx: _sign_in(tx, code, hints, visit)) if code else None
     press = form.get("press", "")
     destination = _find_destination(request, form)
     if token is None:
@@ -156,12 +156,12 @@ def _read_result_cookie(request: HttpRequest) -> dict[str, str]:
     return dict(parse_qsl(request.cookies.get(RESULT_COOKIE, ""), keep_blank_values=True))
 
 
-def _sign_in(tx: Transaction, code: str, hints: Hints, old_token: str) -> str | None:
+def _sign_in(tx: Transaction, code: str, hints: Hints, visit: Visit) -> str | None:
     """Replaces the browser's session, and returns the new token. Returns None if the code is invalid."""
-    identity = sign_in(tx, code, hints)
+    identity = sign_in(tx, code, hints, visit.member.id if visit.member else None)
     if identity is None:
         return None
-    session.end(tx, old_token)
+    session.end(tx, visit.token)
     return session.begin(tx, Session.for_web_account(identity))
 
 

@@ -33,6 +33,12 @@ def is_same_name(name: str, other: str) -> bool:
     return bool(words) and words == split_full_name(other)
 
 
+def may_be_short_for(name: str, other: str) -> bool:
+    """Whether one name has all words of the other, as “Ana Reyes” and “ana” do. An unknown name fits any."""
+    shorter, longer = sorted((set(split_full_name(name)), set(split_full_name(other))), key=len)
+    return shorter <= longer
+
+
 def number_name(name: str, names_in_use: Collection[str]) -> str:
     """Returns the name as it is if nobody uses it, and otherwise with a free number: “Ana Reyes (2)”."""
     used = {fold_text(other) for other in names_in_use}

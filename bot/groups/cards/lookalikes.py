@@ -10,7 +10,7 @@ from bot.domain.people.people import Member
 from bot.facts.lookalikes import list_closest_pairs, says_they_differ
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Button, Card, Strong, Style, Text
+from bot.views import Asks, Button, Card, Strong, Style, Text
 
 THAT_IS_ME_COMMAND = "that-is-me"
 SOMEBODY_ELSE_COMMAND = "somebody-else"
@@ -41,13 +41,18 @@ def ask_lookalike(tx: Transaction, member: Member, l10n: Localizer) -> tuple[Tex
             "If that is you, I will link your accounts, so that you keep your groups and your vote."
         )
     else:  # they looked alike until one of them changed their name or address
-        question = l10n.text("Somebody with your name or email address already uses Plenary. Is that you?")
+        question = l10n.text("Somebody with your name or email address already uses Plenary.")
     return question, that_is_me, somebody_else
 
 
 def render_lookalike_question(tx: Transaction, member: Member, l10n: Localizer) -> Card | None:
+    """Renders the question as a card, which a typed “yes” or “no” answers too."""
     parts = ask_lookalike(tx, member, l10n)
-    return l10n.card(l10n.words("Are you already a member here?"), *parts) if parts else None
+    if parts is None:
+        return None
+    card = l10n.card(l10n.words("Are you already a member here?"), *parts)
+    _, yes, no = parts
+    return replace(card, asks=Asks(no=no)) if yes.style is Style.PRIMARY else card
 
 
 def explain_confirmation(l10n: Localizer) -> Text:

@@ -19,13 +19,15 @@ class ProfileChanged(Notification):
     member_id: int
     account_id: int | None
     added_account_id: int | None
+    added_name: str
+    """The name that the new account had."""
 
     @property
     def only_account_id(self) -> int | None:
         return self.account_id
 
     def render(self, ctx: RenderContext) -> Card:
-        return render_announcement(ctx, self.added_account_id)
+        return render_announcement(ctx, self.added_account_id, self.added_name)
 
 
 class ProfileChangedMail(MailWithSecret):
@@ -37,15 +39,17 @@ class ProfileChangedMail(MailWithSecret):
 
     added_account_id: int | None
     address: str
+    added_name: str
 
 
-def render_announcement(ctx: RenderContext, added_account_id: int | None) -> Card:
+def render_announcement(ctx: RenderContext, added_account_id: int | None, added_name: str) -> Card:
     l10n = ctx.l10n
     if added_account_id is None:
         news = l10n.text("Your email address in Plenary is now {address}.", address=Strong(ctx.reader.mail))
     elif (account := ctx.tx.accounts.get_by_id(added_account_id)).is_in_chat:
         news = l10n.text(
-            "An account in {place} can now vote and post as you.",
+            "The account “{name}” in {place} can now vote and post as you.",
+            name=Strong(added_name),
             place=Strong(name_account(ctx.tx, account.key)),
         )
     else:
@@ -75,7 +79,7 @@ class AccountsJoined(Notification):
         l10n = ctx.l10n
         return l10n.card(
             l10n.words("Accounts linked"),
-            l10n.text("Both accounts are now linked to you. You still have only one vote."),
+            l10n.text("This account now belongs to your profile."),
             l10n.button("My to-do list", "home"),
         )
 

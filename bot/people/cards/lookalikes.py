@@ -76,12 +76,12 @@ def _describe_profile(tx: Transaction, member: Member, l10n: Localizer) -> Text:
 def _list_answers(tx: Transaction, pair: Pair, l10n: Localizer) -> Iterator[Text]:
     """Yields what the two have said, and a warning about a workspace of another organisation."""
     if says_they_differ(tx, pair.newcomer):
-        yield l10n.text("The first one has said that they are somebody else.", Style.MUTED)
+        yield l10n.text("The newcomer has said that they are somebody else.", Style.MUTED)
     changes = [c for c in tx.account_changes.of_member(pair.known.id) if c.other_id == pair.newcomer.id]
     if changes and changes[-1].state is ChangeState.DECLINED:
-        yield l10n.text("The second one has said that the other account is not theirs.", Style.MUTED)
+        yield l10n.text("The member has said that the other account is not theirs.", Style.MUTED)
     elif changes and changes[-1].is_open:
-        yield l10n.text("The second one has been asked to confirm the other account.", Style.MUTED)
+        yield l10n.text("The member has been asked to confirm the other account.", Style.MUTED)
     owner_ids = {find_account_owner(tx, account) for account in tx.accounts.of_member(pair.newcomer.id)}
     for owner_id in filter(None, owner_ids - {pair.newcomer.organisation_id, pair.known.organisation_id}):
         yield l10n.text(
@@ -95,7 +95,7 @@ def _list_answers(tx: Transaction, pair: Pair, l10n: Localizer) -> Iterator[Text
 def explain_pairs(l10n: Localizer) -> Text:
     return l10n.text(
         "A name or an email address proves nothing, so check with the member first. "
-        "Until this is settled, the two have one vote between them.",
+        "Until this is settled, only one of the two can vote.",
         Style.MUTED,
     )
 

@@ -42,9 +42,8 @@ def agree_to_change(ctx: Context) -> Reply:
     change = _require_own_change(ctx)
     title, *body = cards.describe_question(ctx.tx, change, ctx.l10n)
     yes, _ = cards.label_answers(change, ctx.l10n)
-    # It needs a press on the question itself: a stray “ok” must not give a stranger this member's vote.
-    ask = ctx.propose if ctx.request.args.pressed else ctx.confirm
-    ask(plain(title.spans), *body, yes=yes, erases=True)
+    # A guess needs a press, because a stray “ok” must not give a stranger this member's vote.
+    ctx.propose(plain(title.spans), *body, yes=yes, erases=True)
     return Reply(cards.render_answer(identity_rules.agree(ctx.tx, change, ctx.identity), ctx.l10n))
 
 

@@ -24,7 +24,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.typed_words import split_normalised
-from bot.facts.closed_accounts import can_still_sign_in, is_only_listed, list_closed_accounts
+from bot.facts.closed_accounts import can_still_sign_in, list_closed_accounts
 from bot.facts.lookalikes import has_account, list_namesakes, list_pairs_of
 from bot.facts.people import has_workspace, name_own_organisation
 from bot.people import identity_rules
@@ -162,7 +162,7 @@ def invite_member(ctx: Context, person: Member, email: str, *, was_listed: bool)
     lines: list[Element | Button | None]
     if not ctx.can_send_email:
         lines = _render_code(ctx, person)
-    elif person.mail and is_only_listed(tx, person):
+    elif person.mail:
         lines = [l10n.text("The invitation is being sent to {address}.", address=person.mail)]
     else:
         lines = [l10n.text("{name} needs a code, which you pass on yourself.", name=Strong(person.name))]

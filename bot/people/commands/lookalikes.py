@@ -33,8 +33,14 @@ OTHER_PARAM = Param("other", Takes.PERSON, "Merge with", keyword="as")
 
 
 def _require_lookalike(ctx: Context) -> None:
-    if not list_closest_pairs(ctx.tx, ctx.member):
-        raise Refusal("This question has been settled.").offer("My to-do list", "home")
+    if list_closest_pairs(ctx.tx, ctx.member):
+        return
+    # The member who is asked about another account may answer with these words too.
+    if any(change.is_open for change in ctx.tx.account_changes.of_member(ctx.member.id)):
+        raise Refusal("A question about your profile is waiting for your answer.").offer(
+            "See next step", "link", "pending"
+        )
+    raise Refusal("This question has been settled.").offer("My to-do list", "home")
 
 
 @router.command(

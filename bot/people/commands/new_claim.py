@@ -120,7 +120,11 @@ def _render_pending(ctx: Context, claim: Claim) -> Card:
     """Renders the pending claim, and the question for a sender who looks like a member."""
     card = render_pending_claim(ctx.tx, claim, ctx.l10n, is_admitted=ctx.actor.admitted)
     question = ask_lookalike(ctx.tx, ctx.member, ctx.l10n) if ctx.actor.admitted else None
-    return ctx.l10n.card(card.title, *card.body, *question) if question else card
+    if question is None:
+        return card
+    text, *buttons = question
+    new_buttons = (button for button in buttons if button.command not in {b.command for b in card.buttons})
+    return ctx.l10n.card(card.title, *card.body, text, *new_buttons)
 
 
 def _resolve_typed_organisation(ctx: Context) -> Organisation:

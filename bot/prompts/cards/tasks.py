@@ -43,13 +43,14 @@ from bot.facts.to_do import has_owner
 from bot.facts.versions import find_newer_version
 from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.people.cards import claims, closed_accounts, lookalikes, unreachable, workspaces
+from bot.people.cards.account_changes import describe_proposal, withdraw_button
 from bot.people.unreachable import list_unreachable
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
 from bot.prompts.cards.first_tasks import list_first_tasks
 from bot.tools.cards import tools
-from bot.views import Spans, Style, join_sentences, plain
+from bot.views import Actions, Divider, Spans, Style, join_sentences, plain
 from bot.votes.cards.questions import describe_numbered_question, describe_question
 from bot.votes.cards.version_choice import (
     build_choice_buttons,
@@ -80,6 +81,7 @@ def list_secretariat_tasks(tx: Transaction, l10n: Localizer, *, can_send_email: 
         lambda: _list_paused_votes(tx, l10n),
         lambda: _list_admissions(tx, l10n),
         lambda: _list_lookalikes(tx, l10n),
+        lambda: _list_proposals(tx, l10n),
         lambda: _list_closed_accounts(tx, l10n, can_send_email=can_send_email),
         lambda: _list_broken_connections(tx, l10n),
         lambda: _list_expiring_secrets(tx, l10n),
@@ -195,15 +197,47 @@ def _list_admissions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 
 
 def _list_lookalikes(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """Yields a task for the pairs of profiles that may be one person. Those with two votes come first."""
-    if pairs := sorted(list_pairs(tx), key=lambda pair: not pair.newcomer.is_in_community):
+    """Yields a task for the pairs of profiles that may be one person. Those with two votes come first.
+
+    A newcomer who resembles several members is shown with the closest one first, because linking those two
+    settles the rest.
+    """
+    by_closeness = sorted(
+        list_pairs(tx), key=lambda pair: (pair.shares_name, pair.shares_address, -pair.known.id)
+    )
+    closest = {pair.newcomer.id: pair for pair in by_closeness}
+    if pairs := sorted(
+        closest.values(), key=lambda pair: (not pair.newcomer.is_in_community, pair.newcomer.id)
+    ):
         title = l10n.count_words(
             "{count} person may have two profiles", "{count} people may have two profiles", len(pairs)
         )
         shown = pairs[:MAX_REQUESTS_SHOWN]
-        entries = [part for pair in shown for part in lookalikes.render_pair(tx, pair, l10n)]
-        more = (*entries, *l10n.count_more(len(pairs) - len(shown)))
+        entries = [part for pair in shown for part in (Divider(), *lookalikes.render_pair(tx, pair, l10n))]
+        more = (*entries[1:], *l10n.count_more(len(pairs) - len(shown)))
         yield Task(TaskKind.ADMISSION, title, lookalikes.explain_pairs(l10n).spans, more=more)
+
+
+def _list_proposals(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Yields a task for the proposed changes to people's accounts, so that any secretary can stop them."""
+    pending = (
+        change for change in tx.account_changes.list_pending() if change.proposer_id and change.is_open
+    )
+    # A merge has a question for each of its two people.
+    changes = [*{(c.kind, frozenset((c.member_id, c.other_id))): c for c in pending}.values()]
+    if changes:
+        title = l10n.count_words(
+            "{count} change to a profile is waiting for agreement",
+            "{count} changes to profiles are waiting for agreement",
+            len(changes),
+        )
+        shown = changes[:MAX_REQUESTS_SHOWN]
+        entries = [
+            part
+            for change in shown
+            for part in (describe_proposal(tx, change, l10n), Actions((withdraw_button(change, l10n),)))
+        ]
+        yield Task(TaskKind.ADMISSION, title, more=(*entries, *l10n.count_more(len(changes) - len(shown))))
 
 
 def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, can_send_email: bool) -> Iterator[Task]:

@@ -42,7 +42,7 @@ class FreshInvitation:
         stored_members = tx.people.list_by_ids([self.member.id])  # empty if the member no longer exists
         if any(member.mail == self.member.mail for member in stored_members):
             # With `is_listed`, using the link also verifies the email address.
-            activate_sign_in_link(tx, self.code, self.member, self.prompt.deadline, is_listed=True)
+            activate_sign_in_link(tx, self.code, self.member, self.prompt.deadline, verifies_address=True)
 
     def track(self, outgoing: OutgoingMessage, deliveries: Sequence[Delivery]) -> OutgoingMessage:
         """Returns the message with callbacks that also record its outcome as an invitation.
