@@ -100,7 +100,7 @@ class Act:
         return list_facts(self.changes)
 
     def describe(self) -> str:
-        who = f"{self.person.name} ({self.person.platform})"
+        who = f"{self.person.human} ({self.person.platform})"
         where = "" if self.is_fresh or not self.cause else f" on the old “{_shorten(self.source.title)}”"
         filled = "".join(f", {name} = {value!r}" for name, value in self.touched.items())
         answer = f"{'refused: ' if self.is_refused else ''}{_shorten(self.screen.title) or 'no answer'}"
@@ -183,6 +183,21 @@ class Crowd:
         ):
             return 2.5
         return _choose_taste(self.seed, person.name) ** 0.7
+
+    def weigh_answer(self, person: Person, offer: Offer) -> float:
+        """People mostly tell the truth when Plenary asks who they are."""
+        own = [one for one in self.people if one.human == person.human]
+        if offer.command in ("that-is-me", "somebody-else"):
+            is_true = (len(own) > 1) == (offer.command == "that-is-me")
+        elif offer.command in ("agree-change", "decline-change") and offer.args:
+            asked = self.world.query(
+                "SELECT other_id, address FROM account_changes WHERE id = ?", offer.args[0]
+            )
+            mine = {*(one.mail for one in own), *map(self.world.find_member_id, own)}
+            is_true = any(mine.intersection(row) for row in asked) == (offer.command == "agree-change")
+        else:
+            return 1
+        return 3 if is_true else 0.05
 
     def perform(self, act: Act) -> Act:
         """Does it, and notes what came of it."""

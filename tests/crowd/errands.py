@@ -17,9 +17,9 @@ from bot.views import Style
 from tests.crowd.chat import OTHER_WORKSPACE, TENANTS
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.dice import Dice, NoChoice
-from tests.crowd.founding import ORGANISATIONS, add_person
-from tests.crowd.moves import list_inbox, sign_in
-from tests.crowd.screens import CHANNELS, Offer, Person, Screen
+from tests.crowd.founding import ORGANISATIONS, add_lookalike, add_person
+from tests.crowd.moves import list_inbox, sign_in, sign_in_by_code, sign_in_by_mail
+from tests.crowd.screens import CHANNELS, CODE, Offer, Person, Screen
 from tests.crowd.sitting import Sitting
 from tests.crowd.writing import TITLES
 
@@ -34,11 +34,14 @@ _LED_GROUPS = """
     WHERE state IN ('active', 'extended', 'under-review') AND until IS NULL
     GROUP BY slug HAVING max(role = 'lead') AND count(*) > 3"""
 _COLLEAGUES = f"SELECT id FROM members WHERE organisation_id AND id NOT IN ({_VOTERS})"
-_ROLES = ("secretary", "chair", "lead", "member", "delegate", "candidate", "colleague", "newcomer", "visitor")
+_LOOKALIKES = ("twin", "namesake", "partner")
+_STRANGERS = ("newcomer", "visitor", "invitee", *_LOOKALIKES)
+_ROLES = ("secretary", "chair", "lead", "member", "delegate", "candidate", "colleague", *_STRANGERS)
 _NUMBERED = {"remarks": "remark", "quick_polls": "poll", "files": "file"}
 """Tables whose new rows people call by a number that no event has as its subject."""
 _WITH_FILE = "+ a file"
-_CODE = re.compile(r"\b[0-9A-Z]{4,5}(?:-[0-9A-Z]{4,5})+\b")
+_SIGNS_IN = "signs in with "
+_RENAMES = "is called "
 
 
 def _find_elected_seat(tx: Transaction, things: Mapping[str, str]) -> str | None:
@@ -162,9 +165,8 @@ class Errands:
         if who.endswith(" half"):
             voters = [one for one in self._crowd.people if self._votes_in(errand, one)]
             return voters[who == "other half" :: 2][: len(voters) // 2]
-        if who in ("newcomer", "visitor") and who not in errand.cast:
-            tenant = OTHER_WORKSPACE if who == "visitor" else TENANTS["slack"]
-            errand.cast[who] = add_person(self._crowd, dice, tenant)
+        if who in _STRANGERS and who not in errand.cast:
+            errand.cast[who] = self._add_stranger(errand, who, dice)
         if who not in errand.cast:
             fitting = self._list_fitting(errand, who.rstrip("0123456789"))
             errand.cast[who] = dice.pick(
@@ -173,6 +175,13 @@ class Errands:
         if errand.cast[who].is_gone:
             raise NoChoice
         return [errand.cast[who]]
+
+    def _add_stranger(self, errand: Errand, who: str, dice: Dice) -> Person:
+        if who in _LOOKALIKES:
+            return add_lookalike(self._crowd, dice, who, *self._choose(errand, "delegate", dice))
+        if who == "invitee":
+            return add_person(self._crowd, dice, platform="mail")
+        return add_person(self._crowd, dice, OTHER_WORKSPACE if who == "visitor" else TENANTS["slack"])
 
     def _votes_in(self, errand: Errand, person: Person) -> bool:
         number, member_id = errand.get_number("vote"), self._world.find_member_id(person)
@@ -206,6 +215,10 @@ class Errands:
     def _act(self, errand: Errand, sitting: Sitting, pattern: str) -> Act:
         person = sitting.person
         line = re.sub(r"\{(.*?)\}", lambda slot: self._fill_slot(errand, sitting, slot[1]), pattern)
+        if line.startswith(_SIGNS_IN):
+            return _sign_in_again(sitting, line.removeprefix(_SIGNS_IN))
+        if line.startswith(_RENAMES):
+            return _rename(sitting, line.removeprefix(_RENAMES))
         if person.platform == "mail" or line.startswith("/"):
             sign_in(sitting)
         start = len(self._crowd.acts)
@@ -249,9 +262,31 @@ class Errands:
         if who.rstrip("0123456789") not in _ROLES:
             raise NoChoice
         (person,) = self._choose(errand, who, sitting.dice)
+        if part == "invitation":
+            return f"{'' if self._is_club() else f'“{person.organisation}” '}{person.name}"
+        if part == "id":
+            return f"#{self._world.find_member_id(person)}"
         if part == "unit":
-            part = "name" if self._world.read(lambda tx: tx.community.is_club) else "organisation"
+            part = "name" if self._is_club() else "organisation"
         return getattr(person, part or "mail")
+
+    def _is_club(self) -> bool:
+        return self._world.read(lambda tx: tx.community.is_club)
+
+
+def _sign_in_again(sitting: Sitting, means: str) -> Act:
+    sitting.person.cookies.clear()
+    return sign_in_by_mail(sitting) if means == "their address" else sign_in_by_code(sitting, means)
+
+
+def _rename(sitting: Sitting, name: str) -> Act:
+    """Changes the name in Slack, and then opens Home."""
+    person, chat = sitting.person, sitting.crowd.chat
+    if person.platform != "slack":
+        raise NoChoice
+    chat.rename(person, name)
+    channel = CHANNELS[0] if person.only_channel else ""
+    return sitting.act("is now called", name, lambda: chat.command(person, "", channel))
 
 
 def _press(sitting: Sitting, answer: Act | None, command: str) -> Act:
@@ -275,7 +310,7 @@ def _find_offer(screen: Screen, command: str) -> Offer | None:
 
 def _list_things(act: Act) -> dict[str, str]:
     """What people call the things that an act has dealt with, by their kinds."""
-    things = {"code": code[0]} if (code := _CODE.search(act.screen.text)) else {}
+    things = {"code": code[0]} if (code := CODE.search(act.screen.text)) else {}
     for change in (one for one in act.changes if not one.old):
         if change.table == "events":
             kind, number = split_key(change.new["subject"])

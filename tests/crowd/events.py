@@ -12,7 +12,7 @@ from bot.votes.restoring import begin_epoch
 from tests.crowd import editing
 from tests.crowd.chat import OTHER_WORKSPACE
 from tests.crowd.crowd import Crowd
-from tests.crowd.dice import Dice
+from tests.crowd.dice import Dice, NoChoice
 from tests.crowd.founding import add_person
 from tests.crowd.moves import look_at_home, sign_in
 from tests.crowd.screens import CHANNELS, Screen
@@ -45,12 +45,17 @@ def invite_plenary(crowd: Crowd, dice: Dice) -> str:
 
 
 def close_account(crowd: Crowd, dice: Dice) -> str:
+    """A mailbox stays open while a partner or a second account still has its address."""
     person = dice.pick((one.name, not one.is_gone, one) for one in crowd.people[3:])
-    crowd.world.post_office.closed.add(person.mail)
+    is_shared = any(one.mail == person.mail and not one.is_gone for one in crowd.people if one is not person)
     if person.platform != "mail":
         crowd.chat.close_account(person)
+    elif is_shared:
+        raise NoChoice
+    if not is_shared:
+        crowd.world.post_office.closed.add(person.mail)
     person.is_gone = True
-    return f"The account and the mailbox of {person.name} are closed."
+    return f"{person.human} ({person.platform}) loses the account{'' if is_shared else ' and the mailbox'}."
 
 
 def delete_messages(crowd: Crowd, _: Dice) -> str:

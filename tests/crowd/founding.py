@@ -1,5 +1,6 @@
 """The first day of a community, as docs/first-week.md tells it, and the people who come later."""
 
+from typing import Any
 from unittest.mock import patch
 
 from adapters.formats import community
@@ -37,24 +38,48 @@ OFFICE_MAILBOX = "web:office@example.org"
 """Some operators name it as a second secretary, although nobody reads it."""
 
 
-def add_person(crowd: Crowd, dice: Dice, tenant: str = "") -> Person:
-    """The next of `NAMES`. Plenary does not know them yet."""
+def add_person(crowd: Crowd, dice: Dice, tenant: str = "", **traits: Any) -> Person:
+    """The next of `NAMES`, unless `traits` say otherwise. Plenary does not know them yet."""
     number = len(crowd.people)
     if number == len(NAMES):
         raise NoChoice
     platform = "slack" if tenant else PLATFORMS[number % len(PLATFORMS)]
-    person = Person(NAMES[number], platform, [*ORGANISATIONS][number % len(ORGANISATIONS)], tenant=tenant)
+    organisation = [*ORGANISATIONS][number % len(ORGANISATIONS)]
+    usual = {"name": NAMES[number], "platform": platform, "organisation": organisation, "tenant": tenant}
+    person = Person(**usual | traits)
     if number > 2:
         person.language = dice.choice(("en", "en", "en", "fr", "es"))
         person.zone = dice.choice(ZONES)
-        person.only_channel = number % 4 == 1 and platform != "mail"
+        person.only_channel = number % 4 == 1 and person.platform != "mail"
     crowd.people.append(person)
-    if platform != "mail":
+    if person.platform != "mail":
         crowd.chat.add(person)
         for channel in CHANNELS:
             if channel == CHANNELS[0] or number < 3 or dice.random() < 0.5:
                 crowd.chat.enter(person, channel)
     return person
+
+
+def add_lookalike(crowd: Crowd, dice: Dice, kind: str, known: Person) -> Person:
+    """Adds somebody's “twin” (their own second account), “namesake” or “partner”, on another platform."""
+    other_address = f"{known.mail.partition('@')[0]}{len(crowd.people)}@example.net"
+    if kind == "namesake":
+        traits = {
+            "name": known.name,
+            "mail": other_address,
+            "human": f"namesake {len(crowd.people)} of {known.name}",
+        }
+    elif kind == "partner":
+        traits = {"mail": known.mail}
+    else:
+        short_name = f"{known.name[0]}. {known.name.split()[-1]}"
+        name, mail = dice.pick([
+            ("the same name and address", 2, (known.name, known.mail)),
+            ("the same name", 1, (known.name, other_address)),
+            ("the same address", 1, (short_name, known.mail)),
+        ])  # fmt: skip
+        traits = {"name": name, "mail": mail, "human": known.human, "organisation": known.organisation}
+    return add_person(crowd, dice, platform="slack" if known.platform == "teams" else "teams", **traits)
 
 
 def _say(sitting: Sitting, line: str, channel: str = "") -> Act:

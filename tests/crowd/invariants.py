@@ -14,9 +14,10 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
-from itertools import product
+from itertools import combinations, product
 from typing import TYPE_CHECKING
 
+from bot.domain.profiles import Secrecy
 from bot.domain.prompts.daytime import find_next_within_hours
 from bot.domain.votes.stamps import parse_vote_number
 from bot.facts.votes import read_vote
@@ -27,13 +28,14 @@ from bot.service.diagnosis.problems import find_problems
 from bot.service.handler.error_replies import build_refusal_reply
 from bot.service.handler.outdated import build_outdated_refusal
 from bot.views import Card, Style, Text
-from tests.crowd import auditor, publishing, refused_forms, witnesses
+from tests.crowd import auditor, places, publishing, refused_forms, witnesses
 from tests.crowd.crowd import Act, list_facts
 from tests.crowd.dice import blur
 from tests.crowd.screens import read_view
 from tests.crowd.tap import Message
+from tests.crowd.truth import Excuse
 from tests.crowd.writing import find_places
-from tests.rigs.office import WORDS
+from tests.rigs.office import REGISTRY, WORDS
 
 if TYPE_CHECKING:
     from tests.crowd.judge import Judge
@@ -440,3 +442,59 @@ def an_edited_file_gives_the_same_future_as_a_fresh_one(judge: Judge) -> Found:
 def publishing_adds_nothing_to_the_agreed_minutes(judge: Judge) -> Found:
     for part, words in judge.world.read(lambda tx: [*publishing.list_additions(tx)]):
         yield f"published without agreement: {part}", f"Added: {words}"
+
+
+@invariant(12, ON_ACT)
+@invariant(12, ON_MOVE)
+@invariant(12, AT_PAUSE)
+def nobody_has_two_places(judge: Judge, act: Act | None = None) -> Found:
+    if act and not act.facts:
+        return
+    truth = judge.truth
+    for (kind, number), listed in places.read_lists(judge.world).items():
+        for one, other in combinations(listed, 2):
+            humans = truth.get_owners(one.profile) & truth.get_owners(other.profile)
+            if not humans or one.key == other.key:
+                continue
+            evidence = f"{min(humans)} has {one.key} and {other.key} in {kind} {number}."
+            if truth.follow(one.profile) != truth.follow(other.profile):
+                if not truth.are_apart(one.profile, other.profile):
+                    yield f"two profiles in {kind} N", evidence
+            elif one.is_personal and other.is_personal:
+                yield f"one profile twice in {kind} N", evidence
+
+
+@invariant(12, ON_ACT)
+@invariant(12, ON_MOVE)
+def nobody_acts_as_another_person(judge: Judge, _: Act | None = None) -> Found:
+    for person, way, owner in judge.truth.list_intruders():
+        yield f"{way} acts as another person", f"{person.human} ({person.platform}) acts as {owner}."
+
+
+@invariant(12, ON_ACT)
+def silence_or_a_code_gives_no_ballot_in_a_vote_that_was_open(judge: Judge, act: Act) -> Found:
+    """After a code this only holds for secret votes."""
+    command, human = REGISTRY.commands.get(act.command), act.person.human
+    ballots = (one.new for one in act.facts if one.table == "ballots" and one.new)
+    for ballot in ballots if command and command.casts_ballot else ():
+        owners = judge.truth.get_owners(ballot["member_id"])
+        vote = judge.world.read(partial(read_vote, vote_id=ballot["vote_id"]))
+        barred = (Excuse.SILENT,) if vote.rule.secrecy is Secrecy.OPEN else (Excuse.SILENT, Excuse.CODE_SHOWN)
+        for owner in () if human in owners else sorted(owners):
+            permits = judge.truth.get_permits(human, owner)
+            if permits and all(one.excuse in barred and one.since > vote.opened_at for one in permits):
+                yield (
+                    f"votes for another person: {permits[0].excuse.name}",
+                    f"{human} as {owner}, vote {vote.id}",
+                )
+
+
+@invariant(12, ON_ACT)
+def no_member_takes_the_name_of_another(judge: Judge, act: Act) -> Found:
+    holders = "SELECT id FROM members WHERE name = ? AND organisation_id"
+    for change in (one for one in act.changes if one.table == "members" and one.old and one.new):
+        if change.old["organisation_id"] and change.old["name"] != change.new["name"]:
+            profiles = [profile for (profile,) in judge.world.query(holders, change.new["name"])]
+            humans = {human for profile in profiles for human in judge.truth.get_owners(profile)}
+            if change.new["id"] in profiles and humans - judge.truth.get_owners(change.new["id"]):
+                yield f"takes a member's name: {act.command}", f"{change.old['name']} → {change.new['name']}"

@@ -14,6 +14,7 @@ from tests.crowd.promises import Promises
 from tests.crowd.reminders import Reminders
 from tests.crowd.screens import Offer, Person
 from tests.crowd.tap import Message
+from tests.crowd.truth import Truth
 
 SAMPLE = 6
 
@@ -40,6 +41,7 @@ class Judge:
         self.ledger = Ledger(crowd)
         self.reminders = Reminders(crowd)
         self.promises = Promises(crowd.world)
+        self.truth = Truth(crowd)
         self.move = 0
         self.acts = 0
         self._breaches = breaches
@@ -62,12 +64,14 @@ class Judge:
     def check_act(self, act: Act) -> None:
         self.ledger.note_act(act)
         self.promises.note_act(act)
+        self.truth.note_act(act)
         self._check(invariants.ON_ACT, act)
 
     def check_round(self) -> None:
         """Checks the messages that are new after a round of Plenary's duties, and those that are missing."""
         self.world.collect_changes()
         self.ledger.note_changes()
+        self.truth.note_round()
         new = [*self.world.messages.values()][self._messages_seen :]
         self._messages_seen += len(new)
         for message in new:
@@ -110,7 +114,8 @@ class Judge:
         """The person who gets a message, and the member to whom it is written; nobody for a channel."""
         address = message.address
         key = address.conversation.id if message.is_mail or not address.person else address.person.user
-        person = next((person for person in self.crowd.people if key in (person.user, person.mail)), None)
+        readers = (person for person in self.crowd.people if key in (person.user, person.mail))
+        person = min(readers, key=lambda one: one.is_gone, default=None)  # several may have one address
         member_id = self.world.find_member_id(person) if person else self.world.find_holder(key)
         return person, address.envelope.member_id or member_id
 

@@ -78,17 +78,33 @@ def sign_in(sitting: Sitting) -> None:
     if crowd.browser.find_member_id(person) or person.is_gone:
         return
     if person.platform == "mail":
-        asked = sitting.open("/sign-in")
-        for form in asked.screen.offers:
-            if [box.name for box in form.boxes] == ["mail"]:
-                sitting.take(asked, form, {"mail": person.mail})
-        crowd.world.rest()
-        asked = sitting.read(_choose_message(sitting, list_inbox(sitting)[-1:]))
+        sign_in_by_mail(sitting)
     else:
-        asked = sitting.type("web", _choose_channel(sitting, 0.01))
+        _follow_link(sitting, sitting.type("web", _choose_channel(sitting, 0.01)))
+
+
+def sign_in_by_mail(sitting: Sitting) -> Act:
+    """Types the own address on the sign-in page, and follows the link in the latest email."""
+    _send_sign_in_form(sitting, "mail", sitting.person.mail)
+    sitting.crowd.world.rest()
+    mails = sitting.crowd.browser.list_mails(sitting.person)
+    return _follow_link(sitting, sitting.read(_choose_message(sitting, mails[-1:])))
+
+
+def sign_in_by_code(sitting: Sitting, code: str) -> Act:
+    return _send_sign_in_form(sitting, "code", code)
+
+
+def _send_sign_in_form(sitting: Sitting, name: str, value: str) -> Act:
+    page = sitting.open("/sign-in")
+    form = next((one for one in page.screen.offers if [box.name for box in one.boxes] == [name]), None)
+    return sitting.take(page, form, {name: value}) if form else page
+
+
+def _follow_link(sitting: Sitting, asked: Act) -> Act:
     link = sitting.dice.pick(("link", 1, one) for one in asked.screen.offers if "sign-in?code" in one.command)
     opened = sitting.take(asked, link)
-    sitting.take(
+    return sitting.take(
         opened,
         sitting.dice.pick(("button", 1, one) for one in opened.screen.offers if one.style == "primary"),
     )

@@ -1,5 +1,6 @@
 """People, and what they see: in a chat, on a page or in a mail. The crowd knows nothing else."""
 
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal, Protocol
@@ -23,10 +24,13 @@ from bot.views import (
 )
 
 Kind = Literal["line", "text", "person", "day", "hour", "moment", "hours", "period", "one", "several"]
+CODE = re.compile(r"\b[0-9A-Z]{4,5}(?:-[0-9A-Z]{4,5})+\b")
 
 
 @dataclass(eq=False)
 class Person:
+    """Somebody with one account. A human with two accounts is two of these, with the same `human`."""
+
     name: str
     platform: Literal["slack", "teams", "mail"]
     organisation: str
@@ -40,10 +44,13 @@ class Person:
     is_gone: bool = False
     """whether their account or mailbox is closed"""
     cookies: dict[str, str] = field(default_factory=dict)
+    mail: str = ""
+    human: str = ""
+    """who they really are, which Plenary never learns"""
 
-    @property
-    def mail(self) -> str:
-        return f"{fold_text(self.name).replace(' ', '.')}@example.org"
+    def __post_init__(self) -> None:
+        self.mail = self.mail or f"{fold_text(self.name).replace(' ', '.')}@example.org"
+        self.human = self.human or self.name
 
 
 @dataclass(frozen=True)
@@ -117,6 +124,9 @@ class Chat(Protocol):
         """Brings Plenary into a channel."""
 
     def close_account(self, person: Person) -> None: ...
+
+    def rename(self, person: Person, name: str) -> None:
+        """Changes the name in somebody's Slack profile. The others still call them by their own."""
 
     def command(self, person: Person, line: str, channel: str = "") -> Screen:
         """Types a line after `/wg` or a mention of Plenary."""

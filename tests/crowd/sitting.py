@@ -99,6 +99,7 @@ class Sitting:
             weight /= alike[blur(offer.command)] ** 0.7
             if act.is_question and offer.style is Style.PRIMARY:
                 weight += 2 if WARNING_ACCEPTED in offer.args else 30
+            weight *= self.crowd.weigh_answer(self.person, offer)
             yield f"{offer.label} ({offer.command} {' '.join(offer.args[:2])})", weight, offer
 
     def _fill_in(self, cause: Act, offer: Offer) -> Act:

@@ -79,6 +79,9 @@ class SlackChat:
     def close_account(self, person: Person) -> None:
         self._act(person, lambda client: client.set_deactivated(person.user))
 
+    def rename(self, person: Person, name: str) -> None:
+        self._fake.world.workspaces[person.tenant].users[person.user].name = name
+
     def command(self, person: Person, line: str, channel: str) -> Screen:
         here = _name_channel(person.tenant, channel) if channel else None
         return self._act(person, lambda client: client.command(person.user, "/wg", line, channel=here))

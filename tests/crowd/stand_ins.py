@@ -113,6 +113,9 @@ class StandInChat:
     def close_account(self, person: Person) -> None:
         self._chats[person.platform].close_account(person)
 
+    def rename(self, person: Person, name: str) -> None:
+        self._chats["slack"].rename(person, name)
+
     def command(self, person: Person, line: str, channel: str = "") -> Screen:
         return self._chats[person.platform].command(person, line, channel)
 

@@ -74,7 +74,7 @@ class TeamsChat:
         return self._fake.client(self.url)
 
     def add(self, person: Person) -> None:
-        person.user = str(uuid5(NAMESPACE_DNS, person.name))
+        person.user = str(uuid5(NAMESPACE_DNS, f"{person.name} {len(self._users)}"))
         locale = {"en": "en-GB", "fr": "fr-FR", "es": "es-ES"}[person.language]
         user = User(person.tenant, person.name, person.user, person.mail, person.tenant, locale, person.zone)
         self._users[person] = self._fake.directory.add_user(user)

@@ -364,7 +364,7 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (10, change_day_in_chat, cancel_instead_of_moving),
     (11, publish_after_changing_chair, publish_fresh_draft),
 ]
-"""`test_short_runs.py` plants the crashes of invariant 1."""
+"""`test_short_runs.py` plants the crashes of invariant 1, and `test_who_is_who.py` the faults for 12."""
 REMINDERS = ("registration", "any-news", "update", "briefing")
 
 
