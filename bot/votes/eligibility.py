@@ -12,6 +12,7 @@ from bot.commands.access import build_lookalike_refusal, build_unconfirmed_refus
 from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Identity
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Body, Kind, Roll
 from bot.domain.refusal import NotAllowed, Refusal, phrase
@@ -52,13 +53,19 @@ def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
 
 def refuse_late_account(ctx: Context, vote: Vote) -> None:
     """Refuses an account that came during the vote in a way that a secretary could have used (RULES §2)."""
-    if ctx.tx.account_changes.is_shut_out(ctx.member.id, ctx.identity.id, vote.id):
-        raise NotAllowed(
-            "This account cannot take part in vote {number}, because the secretariat gave it access "
-            "after the vote had opened.",
-            number=vote.id,
-            remedy="Use an account that you had before, if you have one. Later votes are not affected.",
-        )
+    if refusal := find_late_account_refusal(ctx.tx, vote, ctx.identity):
+        raise refusal
+
+
+def find_late_account_refusal(tx: Transaction, vote: Vote, account: Identity) -> Refusal | None:
+    if not tx.account_changes.is_shut_out(account.member_id, account.id, vote.id):
+        return None
+    return NotAllowed(
+        "This account cannot take part in vote {number}, because the secretariat gave it access "
+        "after the vote had opened.",
+        number=vote.id,
+        remedy="Use an account that you had before, if you have one. Later votes are not affected.",
+    )
 
 
 def refuse_consensus_call(vote: Vote) -> None:

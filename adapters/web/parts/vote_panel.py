@@ -49,6 +49,7 @@ from bot.votes.cards.rule_descriptions import describe_effect, describe_rule, de
 from bot.votes.cards.version_files import render_file_hashes
 from bot.votes.cards.votes import describe_missing_votes
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn
+from bot.votes.eligibility import find_late_account_refusal
 
 URGENCY_WINDOW = timedelta(days=2)
 """A vote is urgent if it closes within this time."""
@@ -75,7 +76,7 @@ def build_vote_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """
     row = build_vote_row(tx, vote, visit)
     voting_as = row["voting_as"]
-    buttons = _list_buttons(tx, vote, visit, can_vote=voting_as is not None)
+    buttons = () if row["is_shut_out"] else _list_buttons(tx, vote, visit, can_vote=voting_as is not None)
     # The command `fill` opens the ballot's form.
     form_link_label = next((button.label for button in buttons if button.command == "fill"), "")
     return row | {
@@ -92,6 +93,7 @@ def build_vote_row(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     It adds these keys to those that all readers share:
 
     - "voting_as" is None if the reader gets no ballot.
+    - "is_shut_out" is true if that is only because the browser's account came after the vote had opened.
     - "waiting" is true if the reader still has to vote, and "cast" if they have voted.
     - "stands" is the reader's status, as elements: for whom they vote, and their ballot so far. For a
       consensus call, it has the objections.
@@ -104,6 +106,9 @@ def build_vote_row(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     status = (
         _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, voting_as, visit)
     )
+    exclusion = _explain_late_account(tx, vote, visit)
+    if exclusion:
+        voting_as, status = None, (exclusion, *(status if is_consensus else ()))
     if voting_as:
         unit, _rank = voting_as
         if facts.is_unit_recused(tx, vote, unit):
@@ -118,9 +123,19 @@ def build_vote_row(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "unit": unit_line,
         "stand": ballot_line,
         "voting_as": voting_as,
+        "is_shut_out": exclusion is not None,
         "waiting": voting_as is not None and not has_cast,
         "cast": has_cast,
     }
+
+
+def _explain_late_account(tx: Transaction, vote: Vote, visit: Visit) -> Text | None:
+    account = tx.accounts.get(visit.session.identity) if visit.session else None
+    refusal = find_late_account_refusal(tx, vote, account) if account else None
+    if refusal is None:
+        return None
+    sentences = (visit.l10n.phrase(part) for part in (refusal.phrase, refusal.remedy) if part)
+    return visit.l10n.paragraph(*join_sentences(*sentences))
 
 
 def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:

@@ -74,3 +74,22 @@ def test_a_confidential_straw_poll_shows_none(site: Website) -> None:
     for text in pages(ana, number).values():
         assert "1 of 1 have voted" in text
         assert TALLY not in text
+
+
+def test_an_account_that_came_after_the_opening_gets_the_reason_instead_of_a_ballot(site: Website) -> None:
+    number = opened(site, "group-choice")
+    ana = site.member("Ana Reyes")
+    ana.says(f"vote {number} B")
+    assert "Change my vote" in ana.get(f"/votes/{number}").text
+
+    def shut_out(tx: Transaction) -> None:
+        (member,) = tx.people.find_by_name("Ana Reyes")
+        tx.account_changes.limit_accounts(member.id, number, ())
+
+    site.run(shut_out)
+
+    shown = ana.get(f"/votes/{number}").text
+    assert f"This account cannot take part in vote {number}" in shown
+    assert "Use an account that you had before" in shown
+    assert "Change my vote" not in shown
+    assert "You voted" not in shown
