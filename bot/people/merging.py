@@ -29,6 +29,9 @@ def merge_members(tx: Transaction, duplicate: Member, survivor: Member, actor_id
     if tx.community.is_club:
         merge_personal_memberships(tx, duplicate, survivor)
     tx.merge_members(duplicate.id, survivor.id)
+    # Sign-in links only go to a profile's address if that is the verified one.
+    if verified_address := tx.mailboxes.get(survivor.id).address:
+        tx.people.override_profile(survivor.id, mail=verified_address)
     for places in places_by_vote:
         keep_one_place(tx, places, survivor.id, actor_id)
     tx.log.append(

@@ -431,3 +431,14 @@ def test_somebody_who_came_with_a_code_gets_a_sign_in_link(club: Community, is_s
     assert (SHUT_OUT in Account(club, key, "", "").says("vote 1 yes")) is not is_same_browser
     assert SHUT_OUT not in maud.says("vote 1 no")
     assert club.do(lambda tx: tx.mailboxes.list_email_readers()) == [maud.member.id]
+
+
+def test_a_member_who_enters_a_code_can_still_sign_in_with_the_verified_address(club: Community) -> None:
+    club.sam.says(f"invite Ana Reyes {ANA}")
+    ana = sign_in_by_email(club, ANA)
+    club.sam.says(f"invite A. Reyes {NEW}")
+
+    ana.chooses(f"link {code_in(club.sam.says(f'show-code {NEW}'))}", "Yes, that is me")
+
+    assert ana.member.mail == ANA
+    assert sign_in_by_email(club, ANA).member.id == ana.member.id
