@@ -20,9 +20,11 @@ from bot.domain.votes.votes import UNOPENED_STATES, Unit, Vote
 from bot.facts.lookalikes import is_waiting
 from bot.facts.people import find_claim
 from bot.facts.votes import find_voting_unit
+from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
 from bot.requests import Reply
+from bot.views import Text, join_sentences
 from bot.votes.lookup import refuse_outdated_stamp
 from bot.votes.second_profiles import find_second_profile_refusal
 
@@ -53,11 +55,20 @@ def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
 
 def refuse_late_account(ctx: Context, vote: Vote) -> None:
     """Refuses an account that came during the vote in a way that a secretary could have used (RULES §2)."""
-    if refusal := find_late_account_refusal(ctx.tx, vote, ctx.identity):
+    if refusal := _find_late_account_refusal(ctx.tx, vote, ctx.identity):
         raise refusal
 
 
-def find_late_account_refusal(tx: Transaction, vote: Vote, account: Identity) -> Refusal | None:
+def explain_late_account(tx: Transaction, vote: Vote, account: Identity, l10n: Localizer) -> Text | None:
+    """Returns the text that such an account sees instead of a ballot, or None for any other account."""
+    refusal = _find_late_account_refusal(tx, vote, account)
+    if refusal is None:
+        return None
+    sentences = (l10n.phrase(part) for part in (refusal.phrase, refusal.remedy) if part)
+    return l10n.paragraph(*join_sentences(*sentences))
+
+
+def _find_late_account_refusal(tx: Transaction, vote: Vote, account: Identity) -> Refusal | None:
     if not tx.account_changes.is_shut_out(account.member_id, account.id, vote.id):
         return None
     return NotAllowed(

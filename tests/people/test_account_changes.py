@@ -287,6 +287,18 @@ def test_a_code_that_a_secretary_has_seen_gives_no_vote_in_open_secret_votes(clu
     assert (count_ballots(club, 1), count_ballots(club, 2)) == (0, 1)
 
 
+def test_an_account_that_cannot_take_part_is_offered_no_ballot(club: Community) -> None:
+    code = code_in(club.sam.chooses("invite Maud Lee", "Show code"))
+    open_vote(club, is_secret=True)
+
+    maud = expect(club.browser(code))
+
+    for card in (maud.types("vote 1"), maud.types("own 1")):
+        assert SHUT_OUT in read_view(card)
+        assert "Yes" not in {button.label for button in card.buttons}
+    assert "no more pending votes" in maud.says("nextvote")
+
+
 def test_a_code_ends_when_its_person_has_come_in_another_way(club: Community) -> None:
     code = code_in(club.sam.chooses(f"invite Maud Lee {NEW}", "Show code"))
     club.teams("Maud Lee", NEW)

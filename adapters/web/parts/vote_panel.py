@@ -49,7 +49,7 @@ from bot.votes.cards.rule_descriptions import describe_effect, describe_rule, de
 from bot.votes.cards.version_files import render_file_hashes
 from bot.votes.cards.votes import describe_missing_votes
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn
-from bot.votes.eligibility import find_late_account_refusal
+from bot.votes.eligibility import explain_late_account
 
 URGENCY_WINDOW = timedelta(days=2)
 """A vote is urgent if it closes within this time."""
@@ -106,7 +106,8 @@ def build_vote_row(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     status = (
         _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, voting_as, visit)
     )
-    exclusion = _explain_late_account(tx, vote, visit)
+    account = tx.accounts.get(visit.session.identity) if visit.session else None
+    exclusion = explain_late_account(tx, vote, account, visit.l10n) if account else None
     if exclusion:
         voting_as, status = None, (exclusion, *(status if is_consensus else ()))
     if voting_as:
@@ -127,15 +128,6 @@ def build_vote_row(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "waiting": voting_as is not None and not has_cast,
         "cast": has_cast,
     }
-
-
-def _explain_late_account(tx: Transaction, vote: Vote, visit: Visit) -> Text | None:
-    account = tx.accounts.get(visit.session.identity) if visit.session else None
-    refusal = find_late_account_refusal(tx, vote, account) if account else None
-    if refusal is None:
-        return None
-    sentences = (visit.l10n.phrase(part) for part in (refusal.phrase, refusal.remedy) if part)
-    return visit.l10n.paragraph(*join_sentences(*sentences))
 
 
 def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
