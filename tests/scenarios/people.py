@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Protocol
 
 from bot.commands.proposals import AGREEMENT_FIELD, OPEN_FORM_FIELD, QUESTION_ID_FIELD
+from tests.rigs.finding import code_in
 from tests.rigs.waiting import until
 
 
@@ -94,6 +95,12 @@ def confirm(person: Person, text: str) -> str:
 def do(person: Person, text: str) -> str:
     """Types a command that asks first only if it reaches many people, and returns its last answer."""
     return sure(person, person.says(text))
+
+
+def invite_with_code(secretary: Person, words: str) -> str:
+    """Invites somebody and returns their code. With an email server, the secretary has to ask for it."""
+    answer = secretary.says(f"invite {words}")
+    return code_in(secretary.presses("Show code") if "Show code" in secretary.offered() else answer)
 
 
 def is_yes(data: object) -> bool:

@@ -75,7 +75,7 @@ def link_teams(secretary: SlackPerson, teams: FakeTeams, bot: Server) -> TeamsPe
     assert "Yes, that is me" in person.offered(), preview
     person.presses("Yes, that is me")
     secretary.says("link pending")
-    secretary.presses("Yes, that is me")
+    secretary.presses("Yes, link it")
     return person
 
 

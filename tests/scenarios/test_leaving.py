@@ -147,7 +147,8 @@ def test_leaving_unlinks_the_workspace_account_and_a_code_links_a_new_one(stage:
 
     again = stage.newcomer("slack", name=f"{member.name} again")
     _moves(stage, again, joined, colleague)
-    assert "has been confirmed as your organisation" in again.says(f"link {code}")
+    assert f"Are you {member.name}?" in again.says(f"link {code}")
+    assert "has been confirmed as your organisation" in again.presses("Yes, that is me")
     assert "already voted on behalf of another organisation" in again.says(f"vote {number} no")
 
 

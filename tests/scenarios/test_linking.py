@@ -16,9 +16,9 @@ def test_two_linked_accounts_have_one_ballot_and_the_later_press_stands(stage: T
     preview = teams.says(f"link {code_in(slack.says('link'))}")
     assert slack.name in preview
     teams.presses("Yes, that is me")
-    told(slack, "Was it you?")
+    told(slack, "Is this Teams account yours?")
     assert teams.name in slack.says("link pending")
-    assert "one vote" in slack.presses("Yes, that is me")
+    assert "one vote" in slack.presses("Yes, link it")
 
     assert counted(teams.says(f"vote {number} no"), "No")
     assert counted(slack.says(f"vote {number}"), "No")
@@ -67,9 +67,9 @@ def test_a_community_keeps_its_history_and_roles_when_it_leaves_slack(own_town: 
 
     teams.says(f"link {code_in(slack.says('link'))}")
     teams.presses("Yes, that is me")
-    told(slack, "Was it you?")
+    told(slack, "Is this Teams account yours?")
     slack.says("link pending")
-    slack.presses("Yes, that is me")
+    slack.presses("Yes, link it")
     sure(slack, slack.says("unfollow training", channel=CHANNEL))
     assert "no longer linked to your profile" in confirm(slack, "unlink")
     own_town.secretary.says(f"action “Count the trucks” {slack.mail} in 20d")

@@ -207,7 +207,8 @@ def test_the_desk_counts_whom_reminders_have_reached_and_names_the_six_whom_none
 
     assert f"{BLOCKED} has removed or blocked the app. Messages not sent: 1." in dozen.doctor()
 
-    code = code_in(dozen.town.secretary.presses(f"Invite {UNKNOWN}"))
+    dozen.town.secretary.presses(f"Invite {UNKNOWN}")
+    code = code_in(dozen.town.secretary.presses("Show code"))
     found = WebPerson(dozen.town.server.url, UNKNOWN, "")
     found.signs_in(code)
     assert "Next meeting" in found.says("home everything")

@@ -121,7 +121,7 @@ def _links(gone: Person, kept: Person) -> None:
     """Enters a code of one account in the other, up to the final question."""
     gone.says(f"link {code_in(kept.says('link'))}")
     gone.presses("Yes, that is me")
-    told(kept, "Was it you?")
+    told(kept, "account yours?")
     kept.says("link pending")
 
 
@@ -131,7 +131,7 @@ def test_two_accounts_of_one_person_have_one_ballot(stage: Town, add_maintainers
     number = _opens(stage, "“Move to a new forge?” as charter")
     person.says(f"vote {number} yes")
     _links(twin, person)
-    assert "one vote" in person.presses("Yes, that is me")
+    assert "one vote" in person.presses("Yes, link it")
 
     assert "You voted No" in twin.says(f"vote {number} no")
     assert counted(person.says(f"vote {number}"), "No")
@@ -146,7 +146,7 @@ def test_two_people_on_a_roll_become_one_while_it_is_open(stage: Town, add_maint
     number = _opens(stage, "“Rename the branch?” as charter")
     _links(two, one)
 
-    one.presses("Yes, that is me")
+    one.presses("Yes, link it")
 
     assert "You voted No" in two.says(f"vote {number} no")
     assert "1 of 1 have voted" in one.says(f"vote {number}")

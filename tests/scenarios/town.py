@@ -14,11 +14,11 @@ import pytest
 from store.rosters import LEASE_DURATION as ROSTER_LEASE
 from tests.rigs.canaries import CANARIES, assert_no_canary
 from tests.rigs.digest import digests
-from tests.rigs.finding import code_in, find_in
+from tests.rigs.finding import find_in
 from tests.rigs.server import ROOT, Server
 from tests.rigs.waiting import PATIENCE, until
 from tests.scenarios.names import FAMILIES, MINISTRIES, ORGANISATIONS, PEOPLE
-from tests.scenarios.people import Person, await_result, tidy
+from tests.scenarios.people import Person, await_result, invite_with_code, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
 from tests.scenarios.waiting import list_consensus_deadlines, list_timers, until_done
@@ -162,7 +162,7 @@ class Town:
             person: Person = WebPerson(self.server.url, name, f"{_address(name)}@web.example", language)
         else:
             person = self.newcomer(platform, **how)
-        code = code_in(next(self._clerks).says(f"invite “{organisation}” {person.name} {person.mail}"))
+        code = invite_with_code(next(self._clerks), f"“{organisation}” {person.name} {person.mail}")
         if isinstance(person, WebPerson):
             person.signs_in(code)
         else:
