@@ -47,7 +47,8 @@ def test_without_an_event_the_secretary_is_asked_a_day_later(stage: Town, platfo
 
 
 @pytest.mark.parametrize(
-    ("label", "answer"), [("Yes, they have left", "has left"), ("Invite with a code", "this code")]
+    ("label", "answer"),
+    [("Yes, they have left", "has left"), ("Invite with a code", "Waiting for agreement")],
 )
 def test_a_secretary_answers_on_the_desk_in_a_browser(stage: Town, label: str, answer: str) -> None:
     eve, clerk = stage.delegate("slack"), stage.delegate("web")
