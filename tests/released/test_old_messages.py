@@ -135,7 +135,7 @@ def is_same_card(person: Person, row: Json, answer: str, reader: str) -> bool:
     """Whether an answer has the title, the subject and the values that the released version's had."""
     title, about = row["says"]
     titled = shows(heading(person), title, reader) or (about and about in heading(person))
-    if not titled or lacks(answer, [about]):
+    if not titled or not shows(answer, about, reader):
         return False
     # A refusal only names its subject in the title. A confirmation does not repeat the buttons.
     brief = title == "Not done" or _CONFIRMED.search(str(row["act"]))
