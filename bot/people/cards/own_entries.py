@@ -13,7 +13,8 @@ from bot.votes.cards.ballots import name_choice
 
 _TABLES_BY_LABEL = {
     gettext_noop("Your profile"): "members",
-    gettext_noop("Account"): "identities",
+    gettext_noop("Account"): "identities account_changes account_limits",
+    gettext_noop("Is this the same person?"): "different_people remembered_pairs",
     gettext_noop("Private chat"): "conversations",
     gettext_noop("Channel membership"): "channel_members left_out_accounts",
     gettext_noop("Email address"): "mailboxes",
