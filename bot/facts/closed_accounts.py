@@ -4,6 +4,7 @@ The secretaries are then asked whether the owner has left. If the owner stays, t
 they count as somebody without it.
 """
 
+from bot.domain.people.account_changes import ChangeKind
 from bot.domain.people.delegations import build_personal_voter, organisation_unit
 from bot.domain.people.people import Identity, Member, UnreachableReason
 from bot.ports import Transaction
@@ -23,13 +24,23 @@ def list_retained_accounts(tx: Transaction, member_id: int) -> list[Identity]:
 def may_have_left(tx: Transaction, member: Member) -> bool:
     """Whether the secretaries still have to say if this member has left."""
     is_unanswered = any(not account.is_given_up for account in list_closed_accounts(tx, member.id))
-    return is_unanswered and member.organisation_id is not None
+    return is_unanswered and member.organisation_id is not None and not _is_being_invited(tx, member)
+
+
+def _is_being_invited(tx: Transaction, member: Member) -> bool:
+    """Whether a secretary has proposed a new invitation, which says that the member stays."""
+    changes = tx.account_changes.of_member(member.id)
+    return any(change.kind is ChangeKind.INVITATION and change.is_open for change in changes)
 
 
 def list_possible_leavers(tx: Transaction) -> list[Member]:
     """Returns the members about whom the secretaries still have to say if they have left."""
     members = tx.people.list_by_ids(tx.accounts.list_members_with_closed_account())
-    return [member for member in members if member.organisation_id is not None]
+    return [
+        member
+        for member in members
+        if member.organisation_id is not None and not _is_being_invited(tx, member)
+    ]
 
 
 def can_still_sign_in(tx: Transaction, member_id: int) -> bool:
