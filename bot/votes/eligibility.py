@@ -72,7 +72,7 @@ def _find_late_account_refusal(tx: Transaction, vote: Vote, account: Identity) -
     if not tx.account_changes.is_shut_out(account.member_id, account.id, vote.id):
         return None
     return NotAllowed(
-        "This account cannot take part in vote {number}, because the secretariat gave it access "
+        "This account cannot take part in vote {number}, because it was added to your profile "
         "after the vote had opened.",
         number=vote.id,
         remedy="Use an account that you had before, if you have one. Later votes are not affected.",
