@@ -369,13 +369,16 @@ def lock_change(tx: Transaction, change_id: int) -> AccountChange | None:
     return tx.account_changes.get(change_id)
 
 
-def agree(tx: Transaction, change: AccountChange, account: Identity) -> AccountChange:
-    """Applies a change to which its person has agreed from `account`. A merge may wait for its other side."""
+def agree(tx: Transaction, change: AccountChange, account: Identity | None) -> AccountChange:
+    """Applies a change to which its person has agreed, from `account` or else from their email.
+
+    A merge may wait for its other side.
+    """
     _settle(tx, change, ChangeState.AGREED, account)
     return _reload(tx, change)
 
 
-def decline(tx: Transaction, change: AccountChange) -> None:
+def decline(tx: Transaction, change: AccountChange) -> AccountChange:
     withdraw(tx, change)
     tx.account_changes.set_state(change.id, ChangeState.DECLINED)
     details = {"member": change.member_id, "change": change.kind.value}
@@ -383,6 +386,7 @@ def decline(tx: Transaction, change: AccountChange) -> None:
     _report_end(tx, change)
     if change.kind is ChangeKind.LINK:  # only the secretariat can end the newcomer's wait now
         ask_secretariat(tx, list_closest_pairs(tx, tx.people.member(expect(change.other_id))))
+    return _reload(tx, change)
 
 
 def withdraw(tx: Transaction, change: AccountChange) -> None:
@@ -408,7 +412,7 @@ def _settle(tx: Transaction, change: AccountChange, state: ChangeState, account:
     if other and find_merging_obstacle(tx, other, person):  # one has joined another organisation meanwhile
         withdraw(tx, change)
         return
-    if other and _wait_for_votes(tx, parts, person, other):
+    if other and (_ask_other_side(tx, parts, other) or _wait_for_votes(tx, parts, person, other)):
         return
     for part in parts:
         tx.account_changes.mark_applied(part.id)
@@ -418,6 +422,22 @@ def _settle(tx: Transaction, change: AccountChange, state: ChangeState, account:
         _apply_to_person(tx, parts[0], account)
     if change.proposer_id:
         _report_end(tx, change)
+
+
+def _ask_other_side(tx: Transaction, parts: Sequence[AccountChange], other: Member) -> bool:
+    """Asks the other profile of a merge, if it has become somebody's since the proposal. Returns whether."""
+    change = parts[0]
+    if change.proposer_id is None or len(parts) > 1:
+        return False
+    person, secretary = tx.people.member(change.member_id), tx.people.member(change.proposer_id)
+    if other not in _list_to_ask(tx, person, other, secretary):
+        return False
+    question = tx.account_changes.add(
+        ChangeKind.MERGE, other.id, other_id=person.id, proposer_id=secretary.id
+    )
+    # If there is no email server, the question stays undelivered, which `check_deadline` notices.
+    _send_proposal(tx, question, can_send_email=True)
+    return True
 
 
 def _wait_for_votes(tx: Transaction, parts: Sequence[AccountChange], one: Member, other: Member) -> bool:

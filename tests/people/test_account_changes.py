@@ -152,6 +152,7 @@ def test_somebody_with_a_closed_account_is_invited_after_three_days(club: Commun
     assert "Ben Okoro cannot be asked" in sol.inbox
     assert "No invitation is waiting" in club.sam.says(f"show-code {ben.reference}")
     assert not club.list_emails(NEW)
+    assert "may have left" not in sol.says("secretariat")
     club.passes(hours=73)
     (invitation,) = club.list_emails(NEW)
     browser = expect(club.browser(re.findall(r"code=([\w-]+)", invitation)[0]))
@@ -454,3 +455,14 @@ def test_a_member_who_enters_a_code_can_still_sign_in_with_the_verified_address(
 
     assert ana.member.mail == ANA
     assert sign_in_by_email(club, ANA).member.id == ana.member.id
+
+
+def test_somebody_who_has_signed_in_since_the_proposal_is_asked_too(club: Community, ana: Account) -> None:
+    club.sam.says(f"invite Maud Lee {NEW}")
+    club.sam.says(f"same {NEW} as {ANA} yes")
+    maud = sign_in_by_email(club, NEW)
+
+    assert "The other account has been asked too" in ana.answers("Yes, link it")
+
+    assert ana.member != maud.member
+    assert "Is this Slack account yours?" in club.list_emails(NEW)[-1]
