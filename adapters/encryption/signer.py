@@ -37,6 +37,10 @@ class Signer:
         proof = hmac.digest(self._link_key, f"{member_id}:{address}".encode(), "sha256")
         return f"{member_id}.{proof[:16].hex()}"
 
+    def build_answer_proof(self, change_id: int, address: str) -> str:
+        """Returns the token with which the reader of this address answers one request to link an account."""
+        return hmac.digest(self._link_key, f"change:{change_id}:{address}".encode(), "sha256")[:16].hex()
+
     def derive_cookie_key(self, name: str) -> bytes:
         """Returns the 32 bytes with which the cookie of this name is encrypted."""
         return hmac.digest(self._cookie_key, name.encode(), "sha256")

@@ -19,7 +19,7 @@ from email.header import Header
 from email.message import EmailMessage
 from email.policy import SMTPUTF8
 from email.utils import format_datetime, parseaddr
-from functools import cached_property
+from functools import cached_property, partial
 from urllib.parse import urlsplit
 
 import aiosmtplib
@@ -167,13 +167,15 @@ class MailMessenger:
             card = mark_as_resent(card, self._localizers(card.language))
         envelope = address.envelope
         proof = ""  # a signed token with which the reader can unsubscribe without signing in
+        sign_answer = None
         # `member_id` is 0 while the email address is not verified as the member's.
         if self._signer and envelope.member_id:
             proof = self._signer.build_reader_proof(envelope.member_id, address.conversation.id)
-        renderer = EmailRenderer(self._localizers, self._url, address.zone, proof)
+            sign_answer = partial(self._signer.build_answer_proof, address=address.conversation.id)
+        renderer = EmailRenderer(self._localizers, self._url, address.zone, proof, sign_answer)
         # An email that `is_quoted` forwards a member's question. The reader's reply will quote it to that
         # member, so no link in its body may work without signing in.
-        body_renderer = replace(renderer, proof="") if envelope.is_quoted else renderer
+        body_renderer = replace(renderer, proof="", sign_answer=None) if envelope.is_quoted else renderer
         email = body_renderer.render_email(card, envelope)
         message = EmailMessage(policy=SMTPUTF8)
         message.set_raw("From", _encode_sender(self._server.sender))

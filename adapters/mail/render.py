@@ -8,7 +8,7 @@ reader gets it. The HTML comes from the macros in the template `mail.html`.
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import pairwise, takewhile
@@ -24,6 +24,7 @@ from adapters.text.directions import isolate_rtl_names
 from adapters.text.prose_html import HtmlAttributes, render_prose_html
 from adapters.text.times import format_moment
 from bot import views
+from bot.people.cards.account_changes import AGREE_COMMAND
 from bot.phrases import Localizer, Localizers
 from bot.ports.messenger import Envelope
 
@@ -62,6 +63,8 @@ class EmailRenderer:
     zone: str
     proof: str = ""
     """A signed token that lets the reader ask for fewer emails or none without signing in; may be empty."""
+    sign_answer: Callable[[int], str] | None = None
+    """Returns the token that lets the reader answer the account change with this id without signing in."""
 
     def render_email(self, card: views.Card, envelope: Envelope = _EMPTY_ENVELOPE) -> RenderedEmail:
         """Renders a card.
@@ -222,6 +225,9 @@ class EmailRenderer:
             return button.url
         if button.page:
             return f"{self.url}/{button.page}"
+        if button.command == AGREE_COMMAND and self.sign_answer:
+            (change_id,) = button.args
+            return f"{self.url}/link-request?change={change_id}&proof={self.sign_answer(int(change_id))}"
         press = json.dumps((button.command, *button.args), ensure_ascii=False, separators=(",", ":"))
         return f"{self.url}/chat?press={quote(press, safe='')}"
 

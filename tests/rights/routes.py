@@ -130,6 +130,8 @@ HOME = (
     page("/mails?reader={leads_proof}", "still request a sign-in link", EVERYBODY),
     form("/mails?reader={leads_proof}", {}, "members", EVERYBODY),
     form("/mails?reader={forged_proof}", {}, "members", NOBODY),
+    page("/link-request?change=1&proof={forged_proof}", "it can vote and post as you", NOBODY),
+    form("/link-request?change=1&proof={forged_proof}", {}, "members", NOBODY),
     page("/chat/events", "event: turnout", CONFIRMED),
     page("/chat/events?meeting={next}", c.AGENDA_ITEM, CONFIRMED),
     page("/chat/events?screen={next}", c.MEETING, CONFIRMED),

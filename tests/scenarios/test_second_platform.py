@@ -89,9 +89,9 @@ def test_a_member_in_slack_adds_teams_with_two_presses_and_no_secretary(club: To
     assert UPDATE in slack.says("updates woodwork")
 
 
-@pytest.mark.parametrize("is_signed_in", [True, False], ids=["signed in", "signed out"])
+@pytest.mark.parametrize("minutes", [0, 11], ids=["at once", "later, when it needs a sign-in"])
 def test_a_member_without_a_chat_admits_teams_from_her_email(
-    club: Town, mailboxes: MailHost, is_signed_in: bool
+    club: Town, mailboxes: MailHost, minutes: int
 ) -> None:
     browser = join_by_email(club, mailboxes)
     do(browser, "join woodwork")
@@ -99,19 +99,22 @@ def test_a_member_without_a_chat_admits_teams_from_her_email(
     teams = write_from_teams(club)
 
     teams.presses("That is me")
-    if not is_signed_in:
-        browser.jar.clear()
+    told(browser, QUESTION)
+    club.later(seconds=60 * minutes)
+    browser.jar.clear()
     page = browser.follows("Yes, link it", QUESTION)
-    if not is_signed_in:
+    if minutes:
+        assert QUESTION not in page
         page = browser.signs_in_by_mail()
     # Email scanners open links, so the link alone must change nothing.
     assert QUESTION in page
-    assert "You still have only one vote" in browser.presses("Yes, link it")
+    browser.presses("Yes, link it")
+    assert "You still have only one vote" in browser.front.whole.text
 
     told(teams, "Accounts linked")
     assert read_secretaries(club) == before
     post_held_update(teams)
-    assert UPDATE in browser.says("updates woodwork")
+    assert UPDATE in teams.says("updates woodwork")
 
 
 @pytest.mark.parametrize("platforms", [("slack",), ("slack", "teams")], ids=["one chat", "two chats"])

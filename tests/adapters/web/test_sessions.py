@@ -7,6 +7,10 @@ from urllib.parse import urlencode
 
 import pytest
 
+from adapters.encryption.signer import Signer
+from bot.domain.expecting import expect
+from bot.domain.people.account_changes import ChangeKind, ChangeState
+from bot.ports import Transaction
 from tests.adapters.web.rig import Browser, Website, website
 from tests.rigs.digest import digest
 from tests.rigs.finding import code_in
@@ -215,3 +219,31 @@ def test_a_signed_in_secretary_who_enters_her_own_code_stays_herself(secretary: 
 
     assert "you have issued it yourself" in page.text
     assert secretary.get("/me").text == before
+
+
+@pytest.mark.parametrize(
+    ("kind", "signed_address", "query", "state"),
+    [
+        (ChangeKind.LINK, "ana@example.org", "", ChangeState.AGREED),
+        (ChangeKind.LINK, "ana@example.org", "&no=yes", ChangeState.DECLINED),
+        (ChangeKind.LINK, "old@example.org", "", ChangeState.OPEN),
+        (ChangeKind.MERGE, "ana@example.org", "", ChangeState.OPEN),
+    ],
+)
+def test_only_a_request_to_link_can_be_answered_without_signing_in(
+    story: Path, kind: ChangeKind, signed_address: str, query: str, state: ChangeState
+) -> None:
+    def ask(tx: Transaction) -> int:
+        (ana,) = tx.people.find_by_name("Ana Reyes")
+        tx.mailboxes.confirm(ana.id, "ana@example.org")
+        return tx.account_changes.add(kind, ana.id, other_id=tx.people.add("Annie", "en", "UTC").id).id
+
+    signer = Signer.temporary()
+    with website(story, signer=signer) as site:
+        change_id = site.run(ask)
+        proof = signer.build_answer_proof(change_id, signed_address)
+
+        for _ in range(2):
+            site.visitor().post(f"/link-request?change={change_id}&proof={proof}{query}", {})
+
+        assert site.run(lambda tx: expect(tx.account_changes.get(change_id)).state) is state
