@@ -113,7 +113,7 @@ def _fill_in_name(tx: Transaction, span: Span) -> Spans:
     if not isinstance(span, Person) or span.member_id is None:
         return (span,)
     member = find_named_member(tx, span.member_id)
-    if member is None or not member.has_name:
+    if member is None or not (member.name and member.has_name):
         return (span.name or "—",)
     if tx.community.is_club or not span.name:
         return (Person(member.name),)
