@@ -35,6 +35,7 @@ from bot.domain.refusal import Refusal, command_hint, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes.votes import LIVE_STATES, Vote
 from bot.facts.account_changes import can_be_asked, find_granted_invitation, list_pending_about
+from bot.facts.addresses import reads_in_chat
 from bot.facts.closed_accounts import can_still_sign_in, is_only_listed
 from bot.facts.lookalikes import (
     Pair,
@@ -59,6 +60,7 @@ from bot.people.code_mails import redirect_email, send_invitation
 from bot.people.enrolment import enrol, may_enrol_at_once
 from bot.people.merging import merge_members
 from bot.ports import Transaction
+from bot.ports.outgoing import PromptState
 from bot.ports.people import NotIntroduced
 from bot.ports.timers import TimerKind
 from bot.votes.merged_voters import lock_places
@@ -325,7 +327,7 @@ def _send_proposal(tx: Transaction, change: AccountChange, *, can_send_email: bo
 
 
 def _send_question(tx: Transaction, change: AccountChange) -> None:
-    key = join_key(ChangeAsked.name, change.id)
+    key = join_key(ChangeAsked.name, change.id, tx.now)
     ChangeAsked(change.id).send(tx, [change.member_id], key=key, deadline=tx.now + ANSWER_PERIOD)
     _set_timer(tx, _reload(tx, change))
 
@@ -359,8 +361,18 @@ def check_deadline(tx: Transaction, change_id: int) -> None:
         _set_timer(tx, change)
     elif change.proposer_id not in list_secretary_ids(tx):  # a request to link has no proposer
         withdraw(tx, change)
+    elif _has_come_back(tx, change):
+        tx.account_changes.set_due_time(change.id, tx.now + ANSWER_PERIOD)
+        _send_question(tx, change)
     else:
         _settle(tx, change, ChangeState.UNANSWERED, account=None)
+
+
+def _has_come_back(tx: Transaction, change: AccountChange) -> bool:
+    """Whether the person can be reached in a chat again, and has never got the question. It is true once."""
+    attempts = tx.deliveries.list_about((ChangeAsked.name,), change.id)
+    has_failed = all(attempt.state is PromptState.PARKED for attempt in attempts)
+    return has_failed and len(attempts) <= 1 and reads_in_chat(tx, tx.people.member(change.member_id))
 
 
 def lock_change(tx: Transaction, change_id: int) -> AccountChange | None:

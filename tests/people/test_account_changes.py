@@ -466,3 +466,16 @@ def test_somebody_who_has_signed_in_since_the_proposal_is_asked_too(club: Commun
 
     assert ana.member != maud.member
     assert "Is this Slack account yours?" in club.list_emails(NEW)[-1]
+
+
+def test_somebody_whose_account_is_opened_again_is_asked_before_the_proposal_applies(club: Community) -> None:
+    ben = club.slack("Ben Okoro")
+    club.do(lambda tx: record_account_status(tx, ben.key, is_closed=True))
+    club.sam.says(f"keep-member {ben.reference} mail {NEW}")
+    club.passes(days=1)
+
+    club.do(lambda tx: record_account_status(tx, ben.key, is_closed=False))
+    club.passes(days=3)
+
+    assert not club.list_emails(NEW)
+    assert "Nothing has changed" in ben.answers("No, do not invite me")
