@@ -87,5 +87,8 @@ def test_it_is_vacant_once_its_holder_is_erased(club: Makers) -> None:
 def test_its_holder_keeps_it_when_two_entries_are_joined(club: Makers, line: str) -> None:
     club.do(lambda tx: enrol(tx, tx.people.add("Hannah", "en", "UTC")))
 
-    assert "Profiles merged" in club.does("Sam", line)
+    club.does("Sam", line)
+    yes = club.types("Ana", "link pending").buttons[0]
+
+    assert "Accounts linked" in club.says("Ana", " ".join((yes.command, *yes.args)))
     assert club.read_offices()["Treasurer"] in ("Ana", "Hannah")

@@ -11,6 +11,7 @@ import pytest
 from adapters.web import session
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
+from bot.domain.people.account_changes import ANSWER_PERIOD
 from bot.domain.people.people import IdentityKey, Member, Platform, UnreachableReason
 from bot.facts.people import build_mention
 from bot.people.cards.claims import ClaimConfirmed
@@ -72,6 +73,11 @@ class Scene:
         for _ in range(2):
             self.office.now += timedelta(seconds=5)
             self.office.ticks()
+
+    def wait_for_objections(self) -> None:
+        self.slack.closed.add(IVY.user)  # Plenary asks Slack daily
+        self.office.pass_time(ANSWER_PERIOD)
+        self.tick()
 
     def close(self, key: IdentityKey = IVY, *, is_closed: bool = True) -> None:
         self.office.do(lambda tx: record_account_status(tx, key, is_closed=is_closed))
@@ -203,6 +209,8 @@ def test_somebody_who_is_invited_by_mail_counts_signs_in_and_gets_mail(scene: Sc
 
     assert scene.read_question().title == "Ivy is still a member"
     assert not scene.is_on_desk()
+    assert not scene.mail.sent
+    scene.wait_for_objections()
     (invitation,) = scene.mail.sent
     assert invitation.user == ADDRESS
     token = scene.sign_in(repr(invitation.card))
@@ -213,19 +221,18 @@ def test_somebody_who_is_invited_by_mail_counts_signs_in_and_gets_mail(scene: Sc
     assert "Buy a saw?" in scene.mail.sent[-1].text
 
 
-def test_the_invitation_can_go_to_another_address_at_once(scene: Scene) -> None:
+def test_the_invitation_can_go_to_another_address_instead(scene: Scene) -> None:
     scene.close()
     answer = scene.office.presses("Sam", scene.read_question(), "Invite by email")
     scene.tick()
     form = scene.office.presses("Sam", answer, "Use another email address")
 
     scene.office.fills("Sam", form.command, {**read_untouched(form), "mail": "ivy@home.example.org"})
-    scene.tick()
+    scene.wait_for_objections()
 
-    first, second = scene.mail.sent
-    assert second.user == "ivy@home.example.org"
-    assert not scene.sign_in(repr(first.card))
-    assert scene.sign_in(repr(second.card))
+    (invitation,) = scene.mail.sent
+    assert invitation.user == "ivy@home.example.org"
+    assert scene.sign_in(repr(invitation.card))
 
 
 def test_without_an_address_the_button_asks_for_one(scene: Scene) -> None:
@@ -244,7 +251,11 @@ def test_without_a_mail_server_a_code_lets_the_person_in(tmp_path: Path) -> None
         scene = Scene(club, mails=False)
         scene.close()
 
-        answer = club.presses("Sam", scene.read_question(), "Invite with a code")
+        club.presses("Sam", scene.read_question(), "Invite with a code")
+        scene.wait_for_objections()
+
+        ready = next(sent.card for sent in scene.slack.sent if "is ready" in sent.card.title)
+        answer = club.presses("Sam", ready, "Show code")
 
         code = find_in(repr(answer), r"\b([A-Z2-9]{5}-[A-Z2-9]{5})\b")
         key = expect(club.do(lambda tx: sign_in(tx, code, Hints())))
@@ -302,6 +313,8 @@ def test_a_new_account_of_the_same_person_ends_the_question(scene: Scene) -> Non
     scene.office.writes("U2", name="I. Chen")
 
     scene.office.does("Sam", f"same “I. Chen” as #{scene.ivy.id}")
+    scene.wait_for_objections()
+    scene.office.pass_time(ANSWER_PERIOD)  # the new account was asked too
 
     assert not scene.is_on_desk()
 
@@ -387,6 +400,7 @@ def test_both_answers_work_for_a_delegate_and_the_organisation_keeps_its_vote(
 
         assert scene.read_question().buttons == []
         assert not scene.is_on_desk()
+        scene.wait_for_objections()
         assert [sent.user for sent in scene.mail.sent][:1] == ([ADDRESS] if "mail" in label else [])
 
 

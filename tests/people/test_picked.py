@@ -11,7 +11,7 @@ from bot.facts.lookalikes import list_pairs
 from bot.facts.votes import count_voting_members
 from bot.requests import Args, ConversationKey, Hints, Reply, Request
 from bot.views import to_plain_text
-from tests.people.test_channel_people import HERE, LISTED, NewClub, list_options
+from tests.people.channel_club import HERE, LISTED, NewClub, list_options
 from tests.rigs.office import as_form, read_untouched
 
 ANA = Hints(name="Ana", mail="ana@example.org")

@@ -85,13 +85,13 @@ def test_a_delegate_keeps_the_hand_over_sheet_as_long_as_the_mandate(with_ana: P
     assert "handover" in list_commands(offer)
 
 
-def test_the_question_about_a_linking_code_loses_its_button_with_the_code(with_ana: Prompted) -> None:
+def test_the_question_about_a_linking_code_loses_its_buttons_after_three_days(with_ana: Prompted) -> None:
     code = find_in(with_ana.says("ana", "link"), r"link ([A-Z0-9-]{6,})")
     with_ana.confirms("other", f"link {code}")
-    assert list_commands(with_ana.list_current("ana", "linking code")[0]) == ["link"]
+    assert list_commands(with_ana.list_current("ana", "yours?")[0]) == ["agree-change", "decline-change"]
 
-    with_ana.later(days=1)
+    with_ana.later(days=4)
 
-    (question,) = with_ana.list_current("ana", "linking code")
-    assert "Someone entered your account linking code" in question.text
+    (question,) = with_ana.list_current("ana", "yours?")
+    assert question.card.title == "Nothing has changed in your profile"
     assert question.buttons == []

@@ -125,7 +125,7 @@ def draw_messages(tx: Transaction, reader: str, name: str) -> list[object]:
     """Everything that a message of this kind can show, about each subject."""
     (member,) = tx.people.find_by_name(NAMES[reader])
     l10n = WORDS("en")
-    data = "1" if name == "mail-account-code" else "o1"
+    data = "" if name in ("accounts-joined", "profile-changed", "mail-profile-changed") else "o1"
     drawn: list[object] = []
     for number in range(1, LAST_NUMBER + 1):
         prompt = Prompt("k", name, number, tx.now, tx.now, data, member.id)

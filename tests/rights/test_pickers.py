@@ -62,14 +62,14 @@ class Sender:
         self.role = role
         self.refusals: list[Refusal] = []
         self.tried = 0
-        explain = runner._explain_refusal
+        explain = runner.explain_refusal
 
         def record(ctx: Context, refusal: Refusal) -> Reply:
             if not ctx.request.is_link:  # otherwise it is the dry run of a button
                 self.refusals.append(refusal)
             return explain(ctx, refusal)
 
-        monkeypatch.setattr(runner, "_explain_refusal", record)
+        monkeypatch.setattr(runner, "explain_refusal", record)
 
     def send(self, command: str, args: Args) -> Reply:
         self.refusals.clear()

@@ -7,6 +7,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
+from adapters.text.directions import ISOLATE_END, ISOLATE_START
 from adapters.text.times import format_local_time
 from adapters.web.render import HiddenFields, Reader, Renderer
 from bot.views import (
@@ -101,10 +102,11 @@ def test_a_view_brings_no_markup_of_its_own(view: Card | Form) -> None:
 @given(ANY.cards)
 def test_every_word_of_a_card_is_shown_as_it_is(card: Card) -> None:
     page = written(card)
-    shown = "".join(page.words)
+    isolates = dict.fromkeys(map(ord, (ISOLATE_START, ISOLATE_END)))  # around right-to-left names
+    shown = "".join(page.words).translate(isolates)
 
     for words in (word for part in card.body for word in said(part)):
-        assert words in shown
+        assert words.translate(isolates) in shown
     assert [given["alt"] for given in page.of("img")] == name_pictures(card)
     pressed = [json.loads(given["value"]) for given in page.of("button")]
     assert pressed == [[button.command, *button.args] for button in card.buttons]
