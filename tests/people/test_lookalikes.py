@@ -99,7 +99,7 @@ def test_two_presses_link_a_second_platform_without_the_secretary(club: Communit
     club.sam.sends("new group", Args.from_form({"name": "Woodwork", "lead": "Sam Lee"}))
     ana.says("join woodwork")
     second = club.teams("Ana Reyes", ANA)
-    second.presses(second.types(f"update {NEWS}"), "That is me")
+    assert NEWS in read_view(second.presses(second.types(f"update {NEWS}"), "That is me"))
 
     assert read_view(ana.messages[-1].card).splitlines()[:3] == [
         "Is this Teams account yours?",

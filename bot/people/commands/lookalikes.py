@@ -17,6 +17,7 @@ from bot.facts.account_changes import list_pending_about
 from bot.facts.lookalikes import DIFFERS_EVENT, Pair, list_closest_pairs, list_pairs_of, says_they_differ
 from bot.facts.merging import find_merging_obstacle
 from bot.facts.people import find_claim
+from bot.files.cards import render_file_receipt
 from bot.groups.cards import lookalikes as newcomer_cards
 from bot.groups.cards.joining import ENTER_CODE_ARGUMENT
 from bot.people import identity_rules
@@ -25,7 +26,7 @@ from bot.people.cards.account_changes import render_merged, render_proposal_rece
 from bot.people.cards.claims import render_claim
 from bot.people.identity_rules import LinkStep
 from bot.requests import Reply
-from bot.views import Strong
+from bot.views import Button, Element, Strong
 
 router = Router()
 
@@ -55,16 +56,17 @@ def _require_lookalike(ctx: Context) -> None:
 def claim_profile(ctx: Context) -> Reply:
     l10n = ctx.l10n
     ctx.propose(l10n.words("Are you already a member here?"), yes=l10n.words("That is me"))
-    title = l10n.words("One more step")
     match identity_rules.request_link(ctx.tx, ctx.member, can_send_email=ctx.can_send_email):
         case LinkStep.MEMBER_ASKED:
-            return ctx.show(title, newcomer_cards.explain_confirmation(l10n))
+            return _show_next_step(ctx, newcomer_cards.explain_confirmation(l10n))
         case LinkStep.SECRETARIAT_ASKED:
             text = l10n.text("The secretariat has to confirm that this is you. You will be notified.")
-            return ctx.show(title, text, ctx.button("I have a code", "link", ENTER_CODE_ARGUMENT, form=True))
+            return _show_next_step(
+                ctx, text, ctx.button("I have a code", "link", ENTER_CODE_ARGUMENT, form=True)
+            )
         case LinkStep.NEEDS_CODE:
-            return ctx.show(
-                title,
+            return _show_next_step(
+                ctx,
                 l10n.text(
                     "This profile can only be linked with a code. "
                     "Type {command} in your other account, and enter the code here.",
@@ -95,7 +97,22 @@ def deny_profile(ctx: Context) -> Reply:
     if not says_they_differ(ctx.tx, ctx.member):
         ctx.log(DIFFERS_EVENT, Key.MEMBER.of(ctx.member.id), member=ctx.member.id)
     identity_rules.ask_secretariat(ctx.tx, pairs)
-    return ctx.show(ctx.l10n.words("One more step"), newcomer_cards.explain_decision(ctx.l10n))
+    return _show_next_step(ctx, newcomer_cards.explain_decision(ctx.l10n))
+
+
+def _show_next_step(ctx: Context, *body: Element | Button) -> Reply:
+    """Replies with the next step. It repeats a text that waits, whose card it replaces."""
+    l10n = ctx.l10n
+    draft = None if ctx.member.is_in_community else ctx.tx.update_drafts.find_latest(ctx.member.id)
+    waiting: tuple[Element, ...] = ()
+    if draft and draft.text:
+        note = ctx.muted(
+            "Your latest text has been saved. "
+            "Once your membership is confirmed, you will be asked whether you want to post it."
+        )
+        files = render_file_receipt(ctx.tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
+        waiting = (note, l10n.prose(draft.text), *files)
+    return ctx.show(l10n.words("One more step"), *body, *waiting)
 
 
 @router.command(
