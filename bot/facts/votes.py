@@ -348,3 +348,14 @@ def find_draft_command(tx: Transaction, draft: Vote) -> tuple[str, str]:
     """
     election = tx.elections.of_vote(draft.id)
     return ("election", str(election.id)) if election else ("drafts", str(draft.id))
+
+
+def has_joined_during(tx: Transaction, vote: Vote, member: Member) -> bool:
+    """Whether the member joined the vote's group after it opened, and so has no place on its roll."""
+    starts = [m.since for m in tx.memberships.of_member(member.id) if m.group_id == vote.group_id]
+    if not starts or vote.opened_at is None or min(starts) < vote.opened_at:
+        return False
+    if vote.rule.body not in (Body.GROUP, Body.PERSONS) or member.organisation_id is None:
+        return False
+    is_represented = find_voting_unit(tx, member.organisation_id).id in vote.rule.units
+    return not is_represented and tx.voters.find_unit_of(vote, member.id) is None

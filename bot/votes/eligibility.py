@@ -19,7 +19,7 @@ from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.domain.votes.votes import UNOPENED_STATES, Unit, Vote
 from bot.facts.lookalikes import is_waiting
 from bot.facts.people import find_claim
-from bot.facts.votes import find_voting_unit
+from bot.facts.votes import find_voting_unit, has_joined_during
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
@@ -124,7 +124,7 @@ def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
     if refusal := find_second_profile_refusal(ctx.tx, vote, ctx.member.id):
         return refusal
     if ctx.member.has_only_seat:  # they hold a seat, but belong to no organisation
-        return _build_roll_refusal(vote)
+        return _build_roll_refusal(ctx, vote)
     if ctx.member.organisation_id is None:
         return build_unconfirmed_refusal(ctx.tx, ctx.member.id)
     if ctx.tx.voters.is_barred(vote, ctx.member.id):
@@ -135,12 +135,12 @@ def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
         )
     organisation = ctx.own_organisation()
     if vote.rule.personal:  # people vote for themselves
-        return find_category_refusal(ctx.tx, vote, organisation) or _build_roll_refusal(vote)
+        return find_category_refusal(ctx.tx, vote, organisation) or _build_roll_refusal(ctx, vote)
     # An organisation that is a part of another votes through its topmost parent.
     unit = find_voting_unit(ctx.tx, organisation.id)
     if unit.id in vote.rule.units:
         return _build_not_delegate_refusal(ctx.tx, vote, unit)
-    return find_category_refusal(ctx.tx, vote, organisation) or _build_roll_refusal(vote, unit)
+    return find_category_refusal(ctx.tx, vote, organisation) or _build_roll_refusal(ctx, vote, unit)
 
 
 def _build_not_delegate_refusal(tx: Transaction, vote: Vote, unit: Unit) -> Refusal:
@@ -178,12 +178,16 @@ def find_category_refusal(tx: Transaction, vote: Vote, organisation: Organisatio
     return None
 
 
-def _build_roll_refusal(vote: Vote, unit: Unit | None = None) -> Refusal:
+def _build_roll_refusal(ctx: Context, vote: Vote, unit: Unit | None = None) -> Refusal:
     """Returns the refusal for a unit that is not on the roll. Without `unit`, it is about the sender."""
     if vote.state in UNOPENED_STATES:
         return NotAllowed("Vote {number} is not open yet.", number=vote.id)
     at = vote.opened_at or vote.drafted_at
     remedy = _WHO_VOTES_BY_ROLL.get(vote.rule.roll) or _WHO_VOTES_BY_BODY[Body(vote.rule.body)]
+    if has_joined_during(ctx.tx, vote, ctx.member):
+        remedy = phrase("This vote opened before you joined {group}.", group=ctx.tx.groups.get(vote.group_id))
+    elif vote.rule.roll is Roll.EVERYBODY and not ctx.member.has_only_seat:
+        remedy = phrase("This vote opened before you joined as a voting member.")
     if unit is None:
         return NotAllowed(
             "You are not eligible to take part in this vote. The voter list was finalised {at}.",

@@ -95,7 +95,12 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
             )
         else:
             unit_and_rank = tx.voters.find_unit_of(vote, ctx.reader.id)
-            if unit_and_rank is None:
+            if facts.has_joined_during(tx, vote, ctx.reader):
+                spans = join_sentences(
+                    l10n.say("This vote opened before you joined, so you cannot take part in it."),
+                    l10n.say("Closes {at}.", at=vote.closes_at),
+                )
+            elif unit_and_rank is None:
                 spans = _describe_who_votes(tx, vote, _find_unit(tx, vote, ctx.reader), l10n)
             else:  # the reader is a voter, or a voter's alternate
                 unit, _ = unit_and_rank

@@ -148,7 +148,7 @@ def test_a_newcomer_is_not_told_to_sign_up(club: Office) -> None:
     club.open_motion("Sam", "plenary “Renew the lease?”")
     Club.member(club, "Eva")
 
-    assert "Everyone who was a member when the vote opened" in club.says("Eva", "vote 1 yes")
+    assert "opened before you joined" in club.says("Eva", "vote 1 yes")
 
 
 def test_the_message_and_the_request_say_who_decides_and_until_when(club: Office) -> None:

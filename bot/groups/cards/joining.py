@@ -23,6 +23,7 @@ from bot.facts.channels import find_channel_link
 from bot.facts.groups import find_lead, list_group_voters, list_held_roles
 from bot.facts.people import build_mention, list_confirmers
 from bot.facts.update_buttons import write_update_button
+from bot.facts.votes import has_joined_during, list_open_votes
 from bot.groups.cards.overview import render_purpose
 from bot.groups.cards.role_changes import render_own_role
 from bot.groups.cards.updates import render_latest_excerpt
@@ -142,14 +143,24 @@ def _describe_role(tx: Transaction, group: Group, member: Member, l10n: Localize
         )
     can_vote_from = _find_voting_start(tx, group, unit_organisations)
     if can_vote_from <= tx.now:
-        return l10n.say(
+        right = l10n.say(
             "You represent {organisation}, which can vote in this group.", organisation=organisation.name
         )
+        return join_sentences(right, *_name_missed_votes(tx, group, member, l10n))
     return l10n.say(
         "You represent {organisation}, which can vote in this group from {at}.",
         organisation=organisation.name,
         at=can_vote_from,
     )
+
+
+def _name_missed_votes(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Spans]:
+    """Returns a sentence for each open vote of the group whose roll was fixed before the member joined."""
+    return [
+        l10n.say("Vote {number} opened before you joined, so you cannot take part in it.", number=vote.id)
+        for vote in list_open_votes(tx)
+        if vote.group_id == group.id and has_joined_during(tx, vote, member)
+    ]
 
 
 def _find_voting_start(tx: Transaction, group: Group, organisation_ids: Collection[int]) -> datetime:
