@@ -70,10 +70,20 @@ def _find_audience(ctx: Context, heading: str) -> Group | None:
     return next(matching_groups, None) if starts_with_to else None
 
 
+def _begins_with_everybody(ctx: Context) -> bool:
+    """Whether the typed name of a group is also a word for all members. Only older groups have one."""
+    args = ctx.request.args
+    name = ctx.raw_values.get("group", "")
+    is_typed = bool(args.line) and args.source.startswith(name)
+    return is_typed and ctx.is_word_for("audience", "everybody", name)
+
+
 def _split_audience(ctx: Context) -> tuple[Group | None, str]:
     """Returns the audience that the sender has named (or None), and the announcement's text without it."""
     named_group = ctx.optional_group()
     full_text = ctx.text("text")
+    if named_group and _begins_with_everybody(ctx):
+        return ctx.tx.groups.plenary, full_text
     heading, _, rest = full_text.partition(":")
     if named_group or not rest.strip():
         return named_group, full_text
