@@ -20,6 +20,7 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.fitting import FREE_TEXT_TYPES
 from bot.commands.proposals import AGREEMENT_FIELD, LEFT_OUT_FIELD
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.spelling import spell_out_markup
 from bot.domain.text_limits import truncate_refused_line, truncate_refused_text
@@ -44,6 +45,22 @@ def quote_unsaved_values(ctx: Context, reply: Reply) -> Reply:
         return reply
     if request.is_guess and reply.refused:  # `present` quotes the whole line instead, with `quote_request`
         return reply
+    quoted_reply = _quote_values(ctx, reply)
+    if reply.refused and quoted_reply != reply:
+        # The values may be a wrong reading of a typed line, so a refusal gives back all of it.
+        line = truncate_refused_line(request.args.line)
+        if line and not _may_have_secret(line, reply, ctx.command, ctx.l10n):
+            return quote_texts(reply, [_convert_line(ctx, line)], ctx.l10n)
+    return quoted_reply
+
+
+def _convert_line(ctx: Context, line: str) -> str:
+    """Returns the line as Markdown, with its formatting if the command's text would have kept that."""
+    has_rich_text = any(param.is_rich_text for param in ctx.command.params)
+    return convert_to_markdown(ctx, line) if has_rich_text else _plain_to_markdown(line)
+
+
+def _quote_values(ctx: Context, reply: Reply) -> Reply:
     # The sender would have got a form with their texts filled in, but got a refusal's card instead.
     is_refused_before_form = ctx.needs_form and reply.refused and isinstance(reply.view, Card)
     if is_refused_before_form:
