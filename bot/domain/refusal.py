@@ -70,6 +70,8 @@ class Refusal(Exception):
         self.remedy = Phrase(remedy, {}) if isinstance(remedy, str) else remedy
         self.buttons: tuple[tuple[Phrase, str, tuple[str, ...]], ...] = ()
         """The buttons to show with the message, each as (label, command, arguments)."""
+        self.quote = ""
+        """The sender's own words that the message is about, to show below its first sentence, or ""."""
         self.about = ""
         """The name of the command's parameter that caused the refusal, or ""."""
         self.choice_labels: list[str] = []

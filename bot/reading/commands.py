@@ -225,7 +225,22 @@ def read_wrong_value(line: Line) -> ParseAttempt | None:
         return None
     if not all(attempt.values.values()):  # a value is empty
         return None
+    if _begins_with_question(line, attempt):
+        return None
     return attempt if _has_wrong_name(attempt) or _has_wrong_date(attempt) else None
+
+
+def _begins_with_question(line: Line, attempt: ParseAttempt) -> bool:
+    """Whether the word in the group's place is the first of the question: “motion Buy clocks? closes …”.
+
+    It is a wrong group only if it resembles one, or if a quoted question follows it.
+    """
+    lacks_group = any(param.takes is Takes.GROUP and not param.optional for param in attempt.invalid_params)
+    question = attempt.values.get("question")
+    if not (question and lacks_group):
+        return False
+    resembles_group = line.fitter.names[Takes.GROUP].resembles(attempt.args.tokens[0])
+    return not (resembles_group or _is_quoted(question, attempt.args))
 
 
 def _has_wrong_name(attempt: ParseAttempt) -> bool:

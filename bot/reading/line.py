@@ -212,7 +212,7 @@ class Line:
         “Can you add us?” is a request, and does not count.
         """
         # Some of these phrases begin with a polite word, such as “thanks for”, so both lists are tried.
-        if self._begins_with_asking(self.content_words) or self._begins_with_asking(self.folded_words):
+        if self.begins_with_question_word or self._begins_with_asking(self.folded_words):
             return True
         is_question = self._ends_with_question_mark and not self.has_phrase("request")
         # The class "unclear" has phrases that only look like a choice or a command: “ok thanks”, “leave it to
@@ -224,7 +224,17 @@ class Line:
         """Whether the line asks something. “Can you add us?” is a request, and does not count."""
         if self._ends_with_question_mark:
             return not self.has_phrase("request")
-        return self._begins_with_asking(self.content_words) and not self.text.rstrip().endswith(".")
+        return self.begins_with_question_word and not self.text.rstrip().endswith(".")
+
+    @property
+    def begins_with_question_word(self) -> bool:
+        return self._begins_with_asking(self.content_words)
+
+    @property
+    def begins_with_request(self) -> bool:
+        """Whether the polite words at the beginning include a phrase such as “can I” or “we want to”."""
+        opening_length = next((index for index, word in enumerate(self.plain_words) if word), 0)
+        return None in self.vocabulary.mask_phrases("request", self.folded_words[:opening_length])
 
     @property
     def _ends_with_question_mark(self) -> bool:

@@ -139,7 +139,9 @@ def _is_filler(line: Line, index: int, command: Command) -> bool:
     vocabulary = line.vocabulary
     word = line.folded_words[index]
     without_asking = vocabulary.mask_phrases("asking", line.folded_words)  # None for “what”, “is” and so on
-    is_question_word = word in vocabulary.words("it") or not without_asking[index]
+    is_question_word = word in vocabulary.words("it", "everything") or not without_asking[index]
+    if index == 0 and any(line.ctx.is_word_for("noun verb", verb, word) for verb in ("list", "show")):
+        return command.answers_questions  # “show all open votes”
     is_dated = any(param.takes is Takes.MOMENT and not param.keyword for param in command.params)
     if is_dated and word in vocabulary.words("beginning") and not line.has_word_class("ending"):
         return False  # “away from Friday” has no last day

@@ -54,7 +54,7 @@ def test_a_weak_guess_gives_way_to_the_short_help(team: Office, line: str) -> No
 def test_a_longer_unknown_command_can_still_be_posted(team: Office) -> None:
     card = as_card(slash(team, "Mia", "kudos to Lea for the great course").reply.view)
 
-    assert card.title == f"{UNKNOWN} “kudos”"
+    assert card.title == f"{UNKNOWN} “kudos to Lea for the great course”"
     assert "kudos to Lea for the great course" in read_view(team.chats("Mia", card.buttons[0], CHANNEL))
 
 
@@ -65,15 +65,6 @@ def test_a_sentence_is_still_proposed_as_an_update(team: Office, line: str) -> N
 
 def test_a_private_chat_keeps_its_guesses(team: Office) -> None:
     assert UNKNOWN not in team.chats("Mia", "subscribe list").title
-
-
-@pytest.mark.parametrize("line", ["vote remind", "remove Lea from training", "action mine", "translate fr"])
-def test_a_guess_is_not_answered_with_a_refusal_about_rights(team: Office, line: str) -> None:
-    assert slash(team, "Mia", line).reply.view.title.startswith(UNKNOWN)
-
-
-def test_a_named_command_still_says_who_may_use_it(team: Office) -> None:
-    assert slash(team, "Mia", "token Website").reply.view.title.startswith("Only the secretariat")
 
 
 @pytest.mark.parametrize(

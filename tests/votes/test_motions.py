@@ -78,7 +78,7 @@ def test_a_question_that_is_sent_twice_is_one_draft(led_group: Office) -> None:
 
 def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(led_group: Office) -> None:
     refusal = led_group.chats("Ben", "motion Adopt the list?")
-    assert refusal.title == "Ana leads Training and can start formal votes"
+    assert refusal.title == "Formal votes in Training are started by its lead"
 
     for _ in range(2):  # people press twice
         assert "sent to Ana" in read(led_group.presses("Ben", refusal, "Send question"))

@@ -406,6 +406,8 @@ class Guess(Classification):
             return []
         if intention == "news" and not self.can_post:
             return []
+        if intention == "tell" and self._asks_how_to_tell():
+            return self._choose_usable_offers("update")
         may_propose = is_meant and intention == self.certain_intention and not self._is_ambiguous(intention)
 
         def is_usable(offer: Offer) -> bool:
@@ -418,6 +420,10 @@ class Guess(Classification):
 
         usable_offers = [offer for offer in list_offers(intention, self._ctx.commands) if is_usable(offer)]
         return usable_offers[:1] + [offer for offer in usable_offers[1:] if offer.is_companion]
+
+    def _asks_how_to_tell(self) -> bool:
+        """Whether the line is a question without a text to pass on: “How do I post an update?”."""
+        return self._line.begins_with_question_word and "{told}" not in self._sentence.pattern
 
     def _list_required_placeholders(self) -> set[str]:
         """Returns what a proposed offer must contain, because the line is about somebody else."""

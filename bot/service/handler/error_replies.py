@@ -9,6 +9,7 @@ from bot.commands.command import Command
 from bot.commands.proposals import QUESTION_ID_FIELD
 from bot.commands.referrals import offer_secretariat
 from bot.domain.refusal import Refusal, phrase
+from bot.domain.spelling import spell_out_markup
 from bot.phrases import Localizer
 from bot.ports import CommitUnknown
 from bot.requests import Reply, Request
@@ -33,7 +34,9 @@ def build_refusal_reply(refusal: Refusal, l10n: Localizer) -> Reply:
     if len(title) > MAX_TITLE_LENGTH or not is_plain_text:
         title = l10n.words("That did not work")
         details = l10n.phrase(refusal.phrase)
-    body: list[Text | Actions] = [l10n.paragraph(*details, style=Style.NOTICE)] if details else []
+    body: list[Text | Actions] = [l10n.paragraph(spell_out_markup(refusal.quote))] if refusal.quote else []
+    if details:
+        body.append(l10n.paragraph(*details, style=Style.NOTICE))
     if refusal.remedy:
         body.append(l10n.paragraph(*l10n.phrase(refusal.remedy)))
     if buttons := list_refusal_buttons(refusal, l10n):

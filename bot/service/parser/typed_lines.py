@@ -31,10 +31,9 @@ from bot.service.parser.plain_updates import read_plain_update
 from bot.service.parser.sentences import read_sentence
 from bot.service.parser.short_answers import read_courtesy, read_short_answer, read_text_answer
 from bot.service.parser.subcommands import read_subcommand
-from bot.service.parser.unknown_commands import refuse_forbidden_guess
 from bot.votes.reading.ballots import refuse_unmatched_ballot
 from bot.votes.reading.polls import preview_doubtful_poll, read_poll_line
-from bot.votes.reading.questions import read_new_question
+from bot.votes.reading.questions import read_new_question, read_request_for_vote
 from bot.votes.reading.replies import read_vote_or_poll_reply
 
 _CODE_PATTERNS = {
@@ -62,13 +61,12 @@ def _read_message(message: Message) -> ParseResult:
     if slash_command:
         return slash_command
     meaning = reply_intent or _read_special_line(message) or _read_ordinary_line(message)
-    # These catch “announce list”, whose second word is no text, and a guessed command that is forbidden.
-    if replacement := read_subcommand(meaning, message) or refuse_forbidden_guess(meaning, message):
+    if replacement := read_subcommand(meaning, message):  # in “announce list”, the second word is no text
         return replacement
     if isinstance(meaning, Intent) and meaning.is_certain:
-        if not _has_stray_question_mark(meaning, message.line):
+        if not _may_only_ask(meaning, message.line):
             return meaning
-        meaning = replace(meaning, is_certain=False)  # “leave training?”
+        meaning = replace(meaning, is_certain=False)  # “leave training?”, “can I leave training”
     # The meaning may be wrong, so it gets buttons to post the text as an update or to search for it.
     return offer_to_post_or_search(meaning, message)
 
@@ -94,6 +92,7 @@ def _read_special_line(message: Message) -> ParseResult | None:
         or _read_reply_to_vote(message)
         or _read_pasted_code(message.text)
         or read_new_question(message.line)  # “vote Shall we meet in Goma?”
+        or read_request_for_vote(message.line)  # “start a vote on the fees”
     )
 
 
@@ -151,10 +150,14 @@ def _read_answer(message: Message, match: ParseAttempt | None) -> ParseResult | 
     return None if is_complete_command else read_short_answer(message.line)
 
 
-def _has_stray_question_mark(intent: Intent, line: Line) -> bool:
-    """Whether a command that writes has a question mark outside its texts and links."""
+def _may_only_ask(intent: Intent, line: Line) -> bool:
+    """Whether a command that writes follows “can I” or the like, or has a question mark outside its texts."""
     command = line.ctx.commands.get(intent.command)
-    if "?" not in line.text or command is None or command.reads:
+    if command is None or command.reads:
+        return False
+    if line.begins_with_request:
+        return True
+    if "?" not in line.text:
         return False
     values, _ = line.fitter.assign_words(command, intent.args)
     texts = [

@@ -7,24 +7,19 @@ of commands under the context "verb".
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
 from difflib import get_close_matches
 
 from bot.commands.command import Command
 from bot.commands.context import Context
-from bot.commands.preconditions import predict_refusal
-from bot.domain.policy import Action
-from bot.domain.refusal import NotAllowed
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.home.aliases import DESTINATIONS, Alias
 from bot.home.cards.unknown_commands import refuse_command, suggest_command
 from bot.home.listed_commands import is_in_use, is_listed
-from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.requests import PROPOSE_LINE_COMMAND, TYPED_LINE_COMMAND, Args, Reply
 from bot.service.parser.message import Message
-from bot.service.parser.pairs import begins_with_bot_term, find_noun, find_verb, slice_words
+from bot.service.parser.pairs import begins_with_bot_term, find_noun, slice_words
 from bot.views import Button
 
 _MIN_SIMILARITY = 0.8
@@ -34,7 +29,6 @@ _MIN_KNOWN_WORD_SIMILARITY = 0.92
 
 “results” reaches it for “result”, but “stats” not for “status”.
 """
-_MAX_QUOTED_WORDS = 3
 
 
 def read_misspelt_command(message: Message) -> Reply | None:
@@ -110,39 +104,4 @@ def refuse_unknown_command(message: Message, *offers: Button) -> Reply:
     is_usable = command is not None and command.is_open_to(ctx.actor) and is_listed(ctx.tx, command)
     topic = noun or (command if is_usable else None)
     offers = offers or message.guess.build_update_buttons()
-    return refuse_command(ctx, _quote_command(words, line), message.text, topic, offers)
-
-
-def _quote_command(words: Args, line: Line) -> str:
-    """Returns the part of the line to quote: all of a short one, or enough words to show what is unknown."""
-    if len(words.tokens) <= _MAX_QUOTED_WORDS:
-        return words.source
-    registry = line.fitter.registry
-    if begins_with_bot_term(words, registry) or find_verb(words.tokens[0], registry):
-        return f"{words.raw_text(range(_MAX_QUOTED_WORDS))} …"
-    return words.tokens[0]
-
-
-def refuse_forbidden_guess(meaning: ParseResult, message: Message) -> Reply | None:
-    """Refuses the line as unknown if its command was only guessed, and the sender may not use that command.
-
-    The sender would otherwise get a refusal such as “Only the secretariat can do that”, for a command that
-    they did not type. Somebody who is not confirmed yet lacks `Action.SEE`. They still get the command's
-    refusal, which says what to do first. Returns None if `meaning` can stay.
-    """
-    line = message.line
-    if not (isinstance(meaning, Intent) and line.is_addressed and line.ctx.is_allowed(Action.SEE)):
-        return None
-    typed_command = line.attempt.command if line.attempt else None
-    is_guess = (typed_command.name != meaning.command) if typed_command else not meaning.is_certain
-    return refuse_unknown_command(message) if is_guess and _is_forbidden(meaning, line) else None
-
-
-def _is_forbidden(intent: Intent, line: Line) -> bool:
-    command = line.ctx.commands.get(intent.command)
-    if command is None or command.is_for_ballot:
-        return False
-    if not command.is_open_to(line.ctx.actor):
-        return True
-    values, _ = line.fitter.assign_words(command, intent.args)
-    return isinstance(predict_refusal(replace(line.ctx, command=command), values), NotAllowed)
+    return refuse_command(ctx, message.text, topic, offers)

@@ -33,6 +33,38 @@ def read_new_question(line: Line) -> Intent | None:
     return read_motion(args, line)
 
 
+def read_request_for_vote(line: Line) -> Intent | None:
+    """Opens the form of a new vote for “start a vote on the fees”, with the line above it.
+
+    The words after “a vote” are seldom the question as it should be asked, so they only fill the form.
+    """
+    topic_start = _find_topic_start(line)
+    if topic_start is None or read_introduced_text(line):  # “start a vote: Raise the fees?”
+        return None
+    topic = line.text[line.words[topic_start - 1].end :].strip()
+    request = read_introduced_text(Line(f"{line.text_between(range(topic_start))}: {topic}", line.fitter))
+    if request is None or request.command != "motion":
+        return None
+    values = dict(request.args.named)
+    values["group"] = values.get("group") or _find_default_group(line)
+    return read_as_form("motion", values, line.text)
+
+
+def _find_topic_start(line: Line) -> int | None:
+    """Returns the index of the word after “VERB a … vote on”, or None if the line begins otherwise."""
+    words = line.folded_words
+    verb_index = next((index for index, word in enumerate(line.plain_words) if word), len(words))
+    article_index = verb_index + 1
+    if article_index >= len(words) or words[article_index] not in line.vocabulary.words("single"):
+        return None
+    vote_words = line.vocabulary.words("vote")
+    noun_index = next((i for i in range(article_index, len(words)) if words[i] in vote_words), len(words))
+    topic_start = noun_index + 1
+    if topic_start < len(words) and words[topic_start] in line.vocabulary.words("small"):
+        topic_start += 1
+    return topic_start if topic_start < len(words) else None
+
+
 def read_motion(args: Args, line: Line) -> Intent:
     """Opens the form of a new vote, with the group, the question and the settings in `args`."""
     group_word_count = 0
