@@ -302,7 +302,9 @@ class _Columns:
     def is_text(self, index: int) -> bool:
         """Whether a column has no ranks, but for example comments, voters' names or row totals."""
         heading = self.header[index]
-        if _heading_matches(heading, NUMBERING_WORDS) or _heading_matches(heading, WEIGHT_WORDS):
+        if _heading_matches(heading, NUMBERING_WORDS):
+            return self._is_empty(index)  # people delete the voters' names to keep the ballots secret
+        if _heading_matches(heading, WEIGHT_WORDS):
             return False
         if heading.endswith("?"):
             return True
@@ -316,6 +318,9 @@ class _Columns:
             return True
         # A text of several words is a comment, and not a mistyped rank.
         return any(parse_rank(cell) is None and len(split_normalised(cell)) > 1 for cell in cells)
+
+    def _is_empty(self, index: int) -> bool:
+        return not any(get_cell(cells, index) for _, cells in self.ballots)
 
     def _are_voters_names(self, index: int, cells: Sequence[str]) -> bool:
         """Whether a column seems to name the voters.
@@ -391,12 +396,17 @@ class _Columns:
         return not is_blank_ballot
 
     def list_candidate_warnings(self) -> Iterator[str]:
-        """Yields a warning for each candidate column that looks like a weight or a ballot number."""
+        """Yields a warning for each candidate column that is empty, or looks like weights or numbers."""
         if not self.ballots or len(self.candidate_columns) <= 1:
             return
         for index in self.candidate_columns:
             are_all_too_high = all(rank and rank > len(self.candidate_columns) for rank in self.ranks[index])
-            if are_all_too_high or self._looks_like_ballot_number(index):
+            if self._is_empty(index):
+                yield (
+                    f"{self.quote_name(index)} has no ranks but is counted as a candidate; "
+                    "if it is not one, delete it"
+                )
+            elif are_all_too_high or self._looks_like_ballot_number(index):
                 word = "weight" if are_all_too_high else "number"
                 yield (
                     f"{self.quote_name(index)} is counted as a candidate; if it is not one, "
