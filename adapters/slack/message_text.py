@@ -119,8 +119,9 @@ def _list_files(message: object) -> list[object]:
 
 
 def _collect_named_tags(message: object) -> dict[str, str]:
-    """Returns the tag of each mentioned channel and user group, by id. Only the mrkdwn has their names."""
-    return {tag["id"]: tag.group() for tag in _NAMED_TAG.finditer(optional_text_at(message, "text"))}
+    """Returns the tag of each mentioned channel and user group, and the name of each file, by id."""
+    tags = {tag["id"]: tag.group() for tag in _NAMED_TAG.finditer(optional_text_at(message, "text"))}
+    return tags | {optional_text_at(file, "id"): _build_file_link(file).text for file in _list_files(message)}
 
 
 def _has_text(blocks: list[object]) -> bool:

@@ -8,12 +8,13 @@ or checkbox in a list. `ProseLine(())` is an empty line, which `normalise_lines`
 on the next line.
 
 A `style` parameter is a `Run` of which only the formatting is used. `named_tags` has the mrkdwn tags of the
-mentioned channels and user groups by id, because rich text lacks their names.
+mentioned channels and user groups, and the names of the message's files, by id. Rich text lacks these names.
 """
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
+from datetime import UTC, datetime
 
 from adapters.chat.json_fields import list_at, optional_text_at, value_at
 from adapters.slack.spans import QUOTE_PREFIX
@@ -57,6 +58,10 @@ CHECKBOX_PREFIXES = {EMPTY_CHECKBOX: "[ ] ", TICKED_CHECKBOX: "[x] "}
 _APP_TEXT_BLOCK_TYPES = ("header", "section", "context")
 """The blocks in which apps write their text."""
 TABLE_BLOCK_TYPES = ("table", "data_table")
+_TEXT_KEYS = ("text", "label", "fallback", "value", "salesforce_field_label")
+"""The keys under which inline elements have their text."""
+_UNNAMED_ELEMENT = "[…]"
+_MAX_TIMESTAMP = 10**11
 
 
 def read_rich_text(block: object) -> Lines:
@@ -265,7 +270,7 @@ def _has_style(element: object, name: str) -> bool:
 def _read_element_text(element: object, named_tags: Mapping[str, str]) -> str:
     """Returns the text of an inline element. A person becomes `<@U123|…>`; their name is filled in later."""
     match element:
-        case {"type": "user", "user_id": str(user)}:
+        case {"type": "user" | "canvas_user_mention", "user_id": str(user)}:
             return f"<@{user}|…>"
         case {"type": "channel", "channel_id": str(channel)}:
             return decode_text(named_tags.get(channel) or f"#{optional_text_at(element, 'name') or '…'}")
@@ -277,12 +282,22 @@ def _read_element_text(element: object, named_tags: Mapping[str, str]) -> str:
             tone = _number_at(element, "skin_tone")
             modifier = f":skin-tone-{tone}:" if 2 <= tone <= 6 else ""
             return replace_emoji_names(f":{optional_text_at(element, 'name')}:{modifier}")
+        case {"type": "text"}:
+            return optional_text_at(element, "text")
         case _:
-            return (
-                optional_text_at(element, "text")
-                or optional_text_at(element, "fallback")
-                or optional_text_at(element, "value")
-            )
+            text = next(filter(None, (optional_text_at(element, key) for key in _TEXT_KEYS)), "")
+            return text if text or optional_text_at(element, "url") else _name_element(element, named_tags)
+
+
+def _name_element(element: object, named_tags: Mapping[str, str]) -> str:
+    """Returns a text for an inline element that has neither text nor URL, so that it does not vanish."""
+    match element:
+        case {"file_id": str(item_id)} | {"salesforce_record_id": str(item_id)}:
+            return named_tags.get(item_id) or item_id
+        case {"type": "date", "timestamp": int(seconds)} if 0 <= seconds < _MAX_TIMESTAMP:
+            return f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%d %H:%M} UTC"
+        case _:
+            return _UNNAMED_ELEMENT
 
 
 def _number_at(source: object, name: str) -> int:

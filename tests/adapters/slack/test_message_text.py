@@ -76,6 +76,29 @@ def test_what_has_no_text_to_keep_is_named() -> None:
     assert name_files(blocks=[{"type": "call"}], attachments=attachments) == ["", "A truck", "Ticket 7", ""]
 
 
+@pytest.mark.parametrize(
+    ("element", "shown"),
+    [
+        ({"type": "canvas", "file_id": "F1", "label": "Plan"}, "Plan"),
+        ({"type": "file", "file_id": "F1"}, "F1"),
+        ({"type": "file", "file_id": "F2"}, "map.png"),
+        ({"type": "file", "file_id": "F1", "url": "https://example.org/a"}, "https://example.org/a"),
+        ({"type": "list_record", "file_id": "F1", "record_id": "Rec1"}, "F1"),
+        ({"type": "canvas_user_mention", "user_id": "U1"}, "<@U1|…>"),
+        ({"type": "date", "timestamp": 1800000000, "format": "{date}"}, "2027-01-15 08:00 UTC"),
+        ({"type": "date", "timestamp": 10**20, "format": "{date}"}, "[…]"),
+        ({"type": "salesforce_data_field", "salesforce_record_id": "001A"}, "001A"),
+        ({"type": "team", "team_id": "T1"}, "[…]"),
+        ({"type": "message_mention", "channel_id": "C1", "message_ts": "1.2"}, "[…]"),
+        ({"type": "text", "text": ""}, ""),
+    ],
+)
+def test_no_element_vanishes_from_its_sentence(element: dict[str, Any], shown: str) -> None:
+    message = {"blocks": [write_rich("See (", element, ")")], "files": [{"id": "F2", "name": "map.png"}]}
+
+    assert read_written(message, "See").lines[0].plain_text == f"See ({shown})"
+
+
 def test_the_blocks_of_an_app_are_read_instead_of_its_notification() -> None:
     header = {"type": "header", "text": {"type": "plain_text", "text": "Stock"}}
     section = {"type": "section", "fields": [{"type": "mrkdwn", "text": "*Goma:* 120"}]}
