@@ -11,10 +11,12 @@ A `ParsedList` is the content of the list, and an `ImportPlan` is what importing
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from itertools import pairwise
 
 from adapters.file_problems import suggest_word, to_file_problem
 from adapters.program.counts import format_count
 from adapters.text.catalogues import load_localizers
+from bot.domain.people.column_guesses import has_letters
 from bot.domain.people.list_choices import (
     ALL_NEW_CHOICE,
     COLUMN_CHOICE,
@@ -37,6 +39,7 @@ from bot.people.organisation_import import list_role_names, parse_import_list
 from bot.ports import Transaction
 
 _MAX_NAMES_SHOWN = 20
+_MAX_COLUMNS_SUGGESTED = 5
 _SIMILAR_NAMES_REMEDY = (
     'Nothing was changed. Use --same "NAME=OTHER" for names that are the same, and --all-new for the rest.'
 )
@@ -246,7 +249,21 @@ def suggest_options(error: ListUnclear) -> str:
     if error.can_skip:
         options.append("--skip-problems")
     headings = ", ".join(quote_text(column.label) for column in error.columns)
-    return f"Nothing was changed. These options may help: {', '.join(options)}. The headings are {headings}."
+    hint = f"Nothing was changed. These options may help: {', '.join(options)}. The headings are {headings}."
+    return "\n".join((hint, *(_suggest_name_columns(error.columns) if error.lacks_names else ())))
+
+
+def _suggest_name_columns(columns: Sequence[Column]) -> Iterator[str]:
+    """Yields the options for each way to read the names, with the name that they would give."""
+    unknown_columns = (column for column in columns if not (column.meaning or column.is_chosen))
+    text_columns = [column for column in unknown_columns if has_letters(column.sample)]
+    del text_columns[_MAX_COLUMNS_SUGGESTED:]
+    for first, last in pairwise(text_columns):
+        name = quote_text(f"{first.sample} {last.sample}")
+        options = f"--column {first.number}=first-name --column {last.number}=last-name"
+        yield f"If {name} is a person's name: {options}"
+    for column in text_columns:
+        yield f"If {quote_text(column.sample)} is a person's name: --column {column.number}=person"
 
 
 def _describe_inferred_columns(columns: Sequence[Column]) -> Iterator[str]:

@@ -1,9 +1,17 @@
-"""Loads a list in the chat, as the secretary “clerk”."""
+"""Loads a list in the chat, as the secretary “clerk”, or on the command line."""
 
 from collections.abc import Mapping
+from pathlib import Path
+from typing import cast
 
+from typer.testing import CliRunner, Result
+
+import bot.__main__ as root
+from adapters.program import cli
+from adapters.program.startup import Program
 from bot.requests import Args, Reply
 from bot.views import Code, Form, Span, Text, plain
+from tests.rigs.club import CLUB
 from tests.rigs.office import Office, as_form, read_untouched
 
 
@@ -38,3 +46,10 @@ def _read_span(span: Span) -> str:
 def list_people(office: Office) -> dict[str, str]:
     everybody = office.do(lambda tx: tx.people_lists.list_everybody())
     return {member.name: member.mail for member in everybody if member.name != "clerk"}
+
+
+def load_list(file: Path, *options: str) -> Result:
+    """Runs the command for a club's list. The club's data is next to the file."""
+    environment = {"PLENARY_DATA": str(file.with_name("data")), "PLENARY_COMMUNITY": CLUB}
+    program = cli.build_cli(cast(Program, root.LazyProgram()))
+    return CliRunner().invoke(program, ["organisations", "load", str(file), *options], env=environment)

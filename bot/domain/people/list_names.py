@@ -1,12 +1,12 @@
 """Guesses which columns of an imported list hold people's names, when no known heading says so.
 
-There are three kinds of evidence: a heading such as “Member”, a position at the start of the row, and email
+There are three kinds of evidence: a heading such as “Member”, full names at the start of the row, and email
 addresses that *spell* the names. An address spells a name if it is made from it, as ana@ is from “Ana Reyes”.
-Common words, such as “Active” or “Bass”, are evidence against names. A wrong name is worse than a refusal, so
-there is no answer if two columns have equal evidence.
+A wrong name is worse than a refusal, so there is no answer if two columns have equal evidence. Two columns
+are only joined if their headings say so, or if the addresses spell both.
 
-The entry point is `find_name_columns`. It keeps the columns that may hold names (the candidates), picks the
-best one, adds its neighbour if the names are split over two columns, and checks that the evidence is enough.
+The entry point is `find_name_columns`. It keeps the columns that may hold names (the candidates), looks for
+two that belong together, and otherwise picks the best one and checks that its evidence is enough.
 The other public functions answer single questions about a row, a heading or a cell.
 
 Everywhere, `email_index` is the index of the column with the email addresses, or None if the list has none. A
@@ -17,6 +17,7 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import pairwise
 
 from bot.domain.people import list_vocabulary as vocabulary
 from bot.domain.people.mail import split_name_and_email
@@ -33,8 +34,6 @@ _AMBIGUOUS_HEADINGS = frozenset({"family", "famille", "last"})
 """Alone, these headings may be about a household or a date."""
 _MAX_NAME_WORDS = 7
 _NAME_HEADINGS = vocabulary.PERSON_HEADINGS | vocabulary.FIRST_NAME_HEADINGS | vocabulary.LAST_NAME_HEADINGS
-_NON_NAME_WORDS = vocabulary.COMMON_WORDS - vocabulary.NAME_LIKE_WORDS
-"""The common words that cannot be a person's name: “Active”, but not “Bass”."""
 
 
 @dataclass(frozen=True)
@@ -82,28 +81,19 @@ class TextColumn:
         return _share_true(len(name.split()) > 1 for name in self.names) > 1 / 2
 
     @property
-    def is_east_asian(self) -> bool:
-        return any(map(_EAST_ASIAN.match, self.names))
+    def has_complete_names(self) -> bool:
+        return self.has_full_names or any(map(_EAST_ASIAN.match, self.names))
+
+    @property
+    def repeats_heading(self) -> bool:
+        """Whether most cells contain a word of the heading, as “Life Member” does under “Member”."""
+        repeats = (not self.heading_words.isdisjoint(_list_words(name)) for name in self.names)
+        return _share_true(repeats) > 1 / 2
 
     @property
     def is_varied(self) -> bool:
         """Whether there are more than half as many distinct names as names."""
         return 2 * len(set(self.names)) > len(self.names)
-
-    @cached_property
-    def common_share(self) -> float:
-        """The share of cells that are common words, such as “Active” or “Bass”.
-
-        A cell does not count if the address on its line spells the word.
-        """
-        return _share_true(
-            _is_common(cell) and not _email_spells_name(address, cell) for cell, address in self.rows
-        )
-
-    @property
-    def has_common_words(self) -> bool:
-        """Whether most cells are common words, and at least one of them cannot be a name."""
-        return self.common_share > 1 / 2 and any(map(_has_non_name_word, self.names))
 
     @cached_property
     def spelt_share(self) -> float:
@@ -127,19 +117,13 @@ class TextColumn:
     def may_be_names(self) -> bool:
         """Whether the column is a candidate.
 
-        At least half of its cells must have the form of a name, and neither its heading nor common words may
-        speak against it.
+        At least half of its cells must have the form of a name, and its heading must not speak against it.
         """
         has_shape = _share_true(map(_has_form_of_name, self.names)) >= 1 / 2
-        return has_shape and not (self.has_other_topic or self.has_common_words)
+        return has_shape and not (self.has_other_topic or self.repeats_heading)
 
-    @property
-    def looks_like_names(self) -> bool:
-        """Whether the cells alone suggest names: they are varied, and few of them are common words.
-
-        A candidate needs this if its heading and the addresses are no help.
-        """
-        return self.is_varied and self.common_share <= 1 / 4
+    def precedes_emails(self, email_index: int | None) -> bool:
+        return email_index is None or self.index < email_index
 
 
 def find_name_columns(columns: Sequence[TextColumn], email_index: int | None) -> dict[int, str]:
@@ -153,14 +137,13 @@ def find_name_columns(columns: Sequence[TextColumn], email_index: int | None) ->
     candidates = _drop_relatives(candidates, email_index)
     if not candidates:
         return {}
+    if pairs := [pair for pair in pairwise(candidates) if _emails_join_columns(*pair)]:
+        (first, last), *other_pairs = pairs
+        return {} if other_pairs else {first.index: "first-name", last.index: "last-name"}
     best = _pick_best(candidates)
-    if best is None:
+    if best is None or _may_be_half(best, candidates) or not _is_evident(best, candidates, email_index):
         return {}
-    name_columns = _list_name_parts(best, candidates)
-    if not any(_is_evident(column, name_columns, candidates, email_index) for column in name_columns):
-        return {}
-    meanings = ("person",) if len(name_columns) == 1 else ("first-name", "last-name")
-    return {column.index: meaning for column, meaning in zip(name_columns, meanings, strict=True)}
+    return {best.index: "person"}
 
 
 def _find_headed_parts(columns: Sequence[TextColumn]) -> dict[int, str]:
@@ -232,125 +215,77 @@ def _pick_best(columns: Sequence[TextColumn]) -> TextColumn | None:
 
 
 def _is_rival(column: TextColumn, winner: TextColumn) -> bool:
-    """Whether `column` has full names that neither repeat the winner's names nor are their surnames."""
-    has_other_names = column.looks_like_names and column.has_full_names and not _overlap(winner, column)
-    return has_other_names and not _is_surname(column, winner)
-
-
-def _is_surname(column: TextColumn, first: TextColumn) -> bool:
-    """Whether `column` holds surnames such as “Gómez Ruiz”.
-
-    They must come directly after first names that the addresses spell.
-    """
-    return column.index == first.index + 1 and first.is_spelt_by_emails and not first.has_full_names
-
-
-def _list_name_parts(best: TextColumn, columns: Sequence[TextColumn]) -> list[TextColumn]:
-    """Returns `best`, with its neighbour if that holds the rest of each name, from left to right.
-
-    The result is empty if it is unclear which columns belong together.
-    """
-    neighbours = [column for column in columns if abs(column.index - best.index) == 1]
-    left = next((column for column in neighbours if column.index < best.index), None)
-    if left is not None:
-        if _emails_join_columns(left, best):
-            return [left, best]
-        # The supposed full names in `best` may be double surnames such as “Gómez Ruiz”, with the first names
-        # on their left. Nothing shows which it is.
-        if best.has_full_names and _may_be_first_name(left, best):
-            return []
-    if best.has_full_names or not neighbours:
-        return [best]
-    other_half = _find_other_half(best, neighbours, columns)
-    if other_half is None:
-        return []
-    return sorted((best, other_half), key=lambda column: column.index)
-
-
-def _find_other_half(
-    best: TextColumn, neighbours: Sequence[TextColumn], columns: Sequence[TextColumn]
-) -> TextColumn | None:
-    """Returns the neighbour that completes the single words in `best` to names; None if that is unclear."""
-    neighbour = max(neighbours, key=lambda column: column.spelt_share)
-    is_tied = len(neighbours) == 2 and neighbours[0].spelt_share == neighbours[1].spelt_share
-    # If the addresses spell a third column and not the neighbour, the neighbour is in doubt.
-    is_other_column_spelt = not neighbour.is_spelt_by_emails and any(
-        candidate.is_spelt_by_emails for candidate in columns if candidate is not best
-    )
-    if is_tied or is_other_column_spelt or _overlap(best, neighbour):
-        return None
-    has_full_names_on_left = neighbour.index < best.index and neighbour.has_full_names
-    if has_full_names_on_left:
-        return None
-    # Without help from the addresses, the neighbour must look like names. That is not enough if `best` has a
-    # heading such as “Member”, or if the neighbour has East Asian names, which are complete as one word.
-    is_likely = neighbour.looks_like_names and not (best.has_name_heading or neighbour.is_east_asian)
-    return neighbour if neighbour.is_spelt_by_emails or is_likely else None
+    """Whether `column` has full names that do not repeat the winner's names."""
+    return column.is_varied and column.has_full_names and not _overlap(winner, column)
 
 
 def _emails_join_columns(first: TextColumn, last: TextColumn) -> bool:
-    """Whether the addresses join both columns, as lgomez@ joins “Lucía” and “Gómez Ruiz”."""
+    """Whether the columns are neighbours, and at least half of the addresses spell both."""
+    last_cells = {address: cell for cell, address in last.rows}
+    are_spelt = (
+        _email_spells_both(address, cell, last_cells.get(address, ""))
+        for cell, address in first.rows
+        if address
+    )
+    return last.index == first.index + 1 and _share_true(are_spelt) >= 1 / 2
 
-    def joins(address: str, first_name: str, last_name: str) -> bool:
-        initial = first_name[0]
-        first_surname, _, _ = last_name.partition(" ")
-        beginning = fold_text(initial + first_surname)
-        return fold_text(address).replace(".", "").startswith(beginning)
 
-    pairs = zip(first.rows, last.rows, strict=False)
-    return _share_true(joins(address, left, right) for (left, address), (right, _) in pairs) >= 1 / 2
+def _email_spells_both(address: str, left: str, right: str) -> bool:
+    """Whether an address is made from two cells.
+
+    For “Lucía” and “Gómez Ruiz”, lucia.gomez@, gomez.lucia@ and lgomez@ are, but lucia@ is not.
+    """
+    left_words, right_words = _list_words(left), _list_words(right)
+    if not (left_words and right_words and set(left_words).isdisjoint(right_words)):
+        return False
+    left_forms, right_forms = ({words[0], "".join(words)} for words in (left_words, right_words))
+    spellings = {
+        spelling
+        for one in left_forms
+        for other in right_forms
+        for spelling in (one + other, other + one, one[0] + other)
+    }
+    return "".join(_list_words(address.partition("@")[0])) in spellings
+
+
+def _may_be_half(best: TextColumn, columns: Sequence[TextColumn]) -> bool:
+    """Whether a neighbour of `best` among the candidates may hold the rest of each name."""
+    neighbours = [column for column in columns if abs(column.index - best.index) == 1]
+    if not best.has_full_names:
+        return bool(neighbours)
+    # The supposed full names may be double surnames such as “Gómez Ruiz”, with first names on their left.
+    return any(column.index < best.index and _may_be_first_name(column, best) for column in neighbours)
 
 
 def _may_be_first_name(column: TextColumn, last: TextColumn) -> bool:
     """Whether `column` could hold the first names that belong to the surnames in `last`."""
     is_independent = column.has_full_names or last.has_name_heading or _overlap(column, last)
-    return column.looks_like_names and not is_independent
+    return column.is_varied and not is_independent
 
 
-def _is_evident(
-    column: TextColumn,
-    name_columns: Sequence[TextColumn],
-    columns: Sequence[TextColumn],
-    email_index: int | None,
-) -> bool:
-    """Whether there is enough evidence that `column` holds names.
-
-    `name_columns` are the one or two columns that would make up the name, and `columns` are all candidates.
-    """
+def _is_evident(column: TextColumn, columns: Sequence[TextColumn], email_index: int | None) -> bool:
+    """Whether there is enough evidence that `column` holds names. `columns` are all candidates."""
     if column.is_spelt_by_emails:
         return column.is_varied or column.has_name_heading or column.spelt_share == 1
-    if column.has_name_heading:
-        return column.has_full_names or (column.looks_like_names and not column.is_contradicted)
-    if column is not columns[0] or not column.looks_like_names:
+    if not column.is_varied:
         return False
-    # Only weak hints are left. Under a heading that does not suggest names, all three are needed.
-    needed_hints = 3 if column.heading else 2
-    return _count_hints(column, email_index, is_split=len(name_columns) > 1) >= needed_hints
-
-
-def _count_hints(column: TextColumn, email_index: int | None, *, is_split: bool = False) -> int:
-    """Counts the weak hints, from 0 to 3.
-
-    They are: complete names, a position before the addresses, and addresses that do not contradict the names.
-    `is_split` says that the names are spread over two columns, which counts as complete.
-    """
-    is_whole = is_split or column.has_full_names or column.is_east_asian
-    is_leading = email_index is None or column.index < email_index
-    return sum((is_whole, is_leading, not column.is_contradicted))
+    is_leading = column.precedes_emails(email_index)
+    if column.has_name_heading:
+        return column.has_complete_names or (is_leading and not column.is_contradicted)
+    if any(other.is_spelt_by_emails for other in columns) or (column.heading and column.is_contradicted):
+        return False
+    return column is columns[0] and is_leading and column.has_complete_names
 
 
 def is_unlikely_name_column(column: TextColumn, email_index: int | None) -> bool:
-    """Whether a list's only text column holds something other than names, such as groups or statuses.
+    """Whether a list's only text column may hold something other than names, such as groups or statuses.
 
-    This is never assumed in a list without addresses, or if the addresses spell the cells.
+    It may not if the list has no addresses, if they spell the cells, or if they follow complete names.
     """
     with_addresses = replace(column, rows=[(cell, address) for cell, address in column.rows if address])
-    if email_index is None or not with_addresses.rows:
+    if email_index is None or not with_addresses.rows or with_addresses.is_spelt_by_emails:
         return False
-    if with_addresses.is_spelt_by_emails:
-        return False
-    has_hints = column.index < email_index or _count_hints(with_addresses, email_index) >= 2
-    return not has_hints or with_addresses.common_share >= 1 / 2
+    return not (with_addresses.has_complete_names and column.precedes_emails(email_index))
 
 
 def looks_like_header_row(first: Sequence[str], other_rows: Sequence[Sequence[str]]) -> bool:
@@ -368,14 +303,15 @@ def looks_like_header_row(first: Sequence[str], other_rows: Sequence[Sequence[st
         return False
     if any(fold_text(text) in vocabulary.TOPIC_HEADINGS for text in texts):
         return True
-    # Digits, symbols and common words such as “Active” suggest that the first row is data.
-    has_values = any(_NOT_IN_NAMES.search(cell) or _is_common(cell) for cell in first)
     has_addresses = any("@" in cell for cells in other_rows for cell in cells)
     # For each text of the first row, the non-empty cells below it.
     cells_below = [
         [cells[index] for cells in other_rows if index < len(cells) and cells[index]]
         for index in map(first.index, texts)
     ]
+    # Digits, symbols and texts that recur below suggest that the first row is data.
+    is_repeated = any(text in cells for text, cells in zip(texts, cells_below, strict=True))
+    has_values = is_repeated or any(map(_NOT_IN_NAMES.search, first))
     has_full_names = _share_true(len(cell.split()) > 1 for cell in cells_below[0]) == 1
     has_numbers = any(_share_true(not _list_words(cell) for cell in cells) == 1 for cells in cells_below)
     return (has_full_names or has_numbers) and not (has_values or has_addresses)
@@ -410,17 +346,6 @@ def _is_name_heading(heading: str) -> bool:
     return bool(words) and all(_is_known_word(word, _NAME_HEADINGS) for word in words)
 
 
-def _is_common(cell: str) -> bool:
-    """Whether a cell is like “Life Member” or “Bass”, but not “Tom Bass”."""
-    name = _read_name(cell)
-    words = set(_list_words(name))
-    return _has_non_name_word(name) or (bool(words) and words <= vocabulary.NAME_LIKE_WORDS)
-
-
-def _has_non_name_word(text: str) -> bool:
-    return any(_is_known_word(word, _NON_NAME_WORDS) for word in _list_words(text))
-
-
 def _read_name(cell: str) -> str:
     """Returns a cell without its email address, remarks in brackets and line number."""
     name, _ = split_name_and_email(cell)
@@ -451,7 +376,7 @@ def _email_spells_name(address: str, cell: str) -> bool:
     local_words = _list_words(local_part)
     local_letters = "".join(local_words)
     words = _list_words(_read_name(cell))
-    name_words = [word for word in words if len(word) > 1 and not _is_known_word(word, _NON_NAME_WORDS)]
+    name_words = [word for word in words if len(word) > 1]
     initials = "".join(word[0] for word in words)
     # ana.r@ or areyes@
     has_word = any(word in local_words or (len(word) > 3 and word in local_letters) for word in name_words)
@@ -466,9 +391,9 @@ def _email_spells_name(address: str, cell: str) -> bool:
 
 
 def _is_personal(address: str) -> bool:
-    """Whether an address is like ana@ or ana.reyes@, and not like a@, m17@ or treasurer@."""
+    """Whether an address is like ana@ or ana.reyes@, and not like a@ or m17@."""
     local = address.partition("@")[0]
-    return len(local) > 1 and not any(map(str.isdigit, local)) and not _has_non_name_word(local)
+    return len(local) > 1 and not any(map(str.isdigit, local))
 
 
 def _list_words(text: str) -> list[str]:

@@ -1,4 +1,4 @@
-"""Word lists for guessing whether a column of an imported list holds people's names.
+"""The words that show whether a heading in an imported list is about people's names.
 
 The words are folded (lower case, without accents). They are mostly English, French, Spanish and German,
 whichever languages a community uses.
@@ -74,71 +74,3 @@ ORGANISATION_WORDS = _word_set(
     """
 )
 """Words that mark a name as an organisation's."""
-COMMON_WORDS = (
-    PERSON_HEADINGS
-    | TOPIC_HEADINGS
-    | RELATIVE_HEADINGS
-    | ORGANISATION_WORDS
-    | _word_set(
-        # statuses
-        """
-        active adult advanced annual approved associate awaiting basic beginner bronze cancelled confirmed
-        current due expired false female former gold honorary inactive intermediate invited junior lapsed left
-        life male monthly not novice overdue paid pending premium regular resigned retired senior silver
-        standard subscribed suspended trial true unpaid unsubscribed veteran waiting yes
-        actif adulte ancien attente debutant expire honneur impaye inactif non oui paye
-        activa activo adulto baja honorario inactiva inactivo pagado pendiente si
-        aktiv ausgetreten bezahlt ehrenmitglied inaktiv ja nein offen passiv
-        """
-        # roles
-        """
-        admin alternate assistant board captain chair conductor coordinator delegate director editor guest
-        info lead leader manager observer office officer owner president secretary staff treasurer vice
-        webmaster
-        bureau contact invite presidente secretaire tresorier tresoriere
-        invitado junta secretaria secretario tesorera tesorero vocal
-        gast kassenwart kassierer schriftfuhrer vorsitz vorsitzende vorsitzender vorstand
-        """
-        # groups
-        """
-        band catering choir communication crew cycling drone event finance football fundraising garden
-        gardening hiking kitchen maintenance marketing media men outreach racing rowing running safety sailing
-        social squad swimming tennis training women working youth
-        aviron chorale commission cuisine fete formation jardin jeune jeunesse voile
-        cocina comision coro evento fiesta finanzas formacion huerto jovenes juvenil remo
-        boote chor damen finanzen garten herren jugend rudern senioren
-        blue green orange red yellow monday tuesday wednesday thursday friday saturday sunday
-        """
-        # voices and instruments
-        """
-        alto baritone bass bassoon cello clarinet double drum flute french guitar horn mezzo oboe organ
-        percussion piano saxophone soprano tenor trombone trumpet tuba viola violin
-        baryton basse batterie clarinette guitare hautbois trompette violon violoncelle
-        bajo baritono clarinete contralto flauta guitarra trompeta
-        alt bariton bratsche flote geige gitarre klarinette klavier posaune sopran trompete violine
-        """
-        # places
-        """
-        avenue central east island new north port road saint south united upper valley west
-        est nord ouest rue sud calle este norte oeste sur ost strasse
-        aires amsterdam angeles athens barcelona berlin bilbao birmingham bogota bonn bordeaux boston bremen
-        bristol brussels bruxelles cairo cambridge cardiff chicago cork dakar delhi dresden dublin edinburgh
-        frankfurt geneva geneve glasgow granada hamburg koln lagos leeds leipzig lille lima lisbon liverpool
-        london lyon madrid malaga manchester marseille melbourne montreal munchen munich nairobi nantes nice
-        oslo oxford paris rennes rome san seattle sevilla stockholm strasbourg stuttgart sydney tokyo toronto
-        toulouse valencia vienna wien york zaragoza zurich
-        australia austria belgium brazil canada china deutschland england espana france germany ghana india
-        ireland italy japan kenya mexico nigeria norway peru poland portugal scotland senegal spain sweden
-        switzerland uk usa wales
-        """
-    )
-)
-"""Words that are typical of other columns: headings, statuses, roles, groups, voices and places."""
-NAME_LIKE_WORDS = _word_set(
-    """
-    alt angeles bank bass berlin blue bristol child church cork east france gold green horn india jeune
-    kenya kind lima london lyon madrid nord north paris red rider san sanger silver singer south street
-    sydney valencia viola west york
-    """
-)
-"""Those of `COMMON_WORDS` that can also be a person's name."""

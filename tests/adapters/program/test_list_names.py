@@ -2,17 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import cast
 
 import pytest
-from typer.testing import CliRunner
 
-import bot.__main__ as root
-from adapters.program import cli
 from adapters.program.organisation_lists import ListOptions, describe_plan, plan_list_import, suggest_options
-from adapters.program.startup import Program
 from bot.domain.people.organisation_import import ListUnclear
-from tests.rigs.club import CLUB, Club
+from tests.people.loading import load_list
+from tests.rigs.club import Club
 from tests.rigs.office import Office
 
 FULL = ["Ada Quill", "Bo Marsh"]
@@ -59,21 +55,18 @@ def describe(club: Office, lines: str, roles: Sequence[str] = ()) -> str:
         "Member,Voice|Ada Quill,Alto|Bo Marsh,Bass",
         "Oarsman,Shell|Ada Quill,Swan|Bo Marsh,Heron",
         "Ada Quill,ada@,Tenor|Bo Marsh,bo@,Tenor",
-        "Ada Quill,sunny@,New York|Bo Marsh,rocket@,San Diego",
         "Ada Quill,ada@,Tom Weber|Bo Marsh,bo@,Eva Lind",
-        "Active,Ada Quill,ada@|Lapsed,Bo Marsh,bo@",
-        "m1@,Ada Quill,French Horn|m2@,Bo Marsh,Double Bass",
         "Ada Quill,Member|Bo Marsh,Guest",
         "Nachname;Vorname|Quill;Ada|Marsh;Bo",
         "Name;Vorname;E-Mail|Quill;Ada;ada@|Marsh;Bo;bo@",
         "Name;Vorname|Ada Quill;Ada|Bo Marsh;Bo",
         "Name,Family,Email|Ada Quill,The Quills,ada@|Bo Marsh,The Marshes,bo@",
         "Nom;Prénom;Courriel|Quill;Ada;ada@|Marsh;Bo;bo@",
-        "Etunimi,Sukunimi,Puhelin|Ada,Quill,555|Bo,Marsh,556",
-        "1,Ada,Quill,a@|2,Bo,Marsh,b@",
-        "ada@,Ada,Quill|bo@,Bo,Marsh",
         "Ada,Quill,Truro,aquill@|Bo,Marsh,Hexham,bmarsh@",
-        "Ada,Quill|Bo,Marsh",
+        "Truro,Ada,Quill,ada.quill@|Hexham,Bo,Marsh,marsh_bo7@",
+        "adaquill@,Ada,Quill|bomarsh@,Bo,Marsh",
+        "Etunimi,Sukunimi,Email|Ada,Quill,ada.quill@|Bo,Marsh,bo.marsh@",
+        "Ada Quill,Quill,ada.quill@|Bo Marsh,Marsh,bo.marsh@",
         "Our club|Board|Ada Quill|Members|Bo Marsh",
         "Our club|Board|Ada Quill,m1@|Members|Bo Marsh,m2@",
     ],
@@ -86,9 +79,9 @@ def test_evident_names_are_read_without_options(club: Office, lines: str) -> Non
     ("lines", "names"),
     [
         ("Member,Email|Ada,m1@|Bo,m2@", FIRST),
-        ("Ada,Alto,ada@|Bo,Tenor,bo@", FIRST),
         ("Ada|Bo", FIRST),
-        ("Ada,sunny@|Bo,rocket@", FIRST),
+        ("Cher,Active|Ada Quill,Active|Bo Marsh,Lapsed", ["Cher", *FULL]),
+        ("Ada,ada@|Bo,bo@", FIRST),
         ("Ada Quill,ada@,Tenor", ["Ada Quill"]),
         ("Eva Green,m1@", ["Eva Green"]),
         ("Viola,viola@", ["Viola"]),
@@ -119,7 +112,21 @@ def test_names_of_other_shapes_are_read(club: Office, lines: str, names: list[st
         "ada@,Sea Breeze|bo@,Black Pearl",
         "m1@,Kanu|m2@,Judo",
         "m1@,New York|m2@,Milton Keynes",
-        "Treasurer,treasurer@|Chair,chair@",
+        "Ada,Truro,ada@",
+        "Ada,Quill,ada@",
+        "Ada,Alto,ada@|Bo,Tenor,bo@",
+        "Ada,Truro,adataylor@",
+        "Truro,ada@|Hexham,bo@",
+        "Active,m1@|Lapsed,m2@",
+        "Milton Keynes,Ada,ada@|Port Isaac,Bo,bo@",
+        "Email,Member|m1@,Yes|m2@,No",
+        "Ada Quill,sunny@,New York|Bo Marsh,rocket@,San Diego",
+        "Active,Ada Quill,ada@|Lapsed,Bo Marsh,bo@",
+        "m1@,Ada Quill,French Horn|m2@,Bo Marsh,Double Bass",
+        "Etunimi,Sukunimi,Puhelin|Ada,Quill,555|Bo,Marsh,556",
+        "1,Ada,Quill,a@|2,Bo,Marsh,b@",
+        "ada@,Ada,Quill|bo@,Bo,Marsh",
+        "Ada,Quill|Bo,Marsh",
         "Ada Quill,Tom Quill,tom@|Bo Marsh,Eva Marsh,eva@",
         "Ada,Kanu,ada@|Bo,Kanu,bo@",
         "Ada,Mary,Quill,ada.quill@|Bo,Jon,Marsh,bo.marsh@",
@@ -163,10 +170,7 @@ def test_a_wrong_address_under_a_known_heading_stops_the_list(club: Office) -> N
 
 
 def load(file: Path, *options: str) -> str:
-    """What the command prints for a club's list. The data is next to the file."""
-    environment = {"PLENARY_DATA": str(file.with_name("data")), "PLENARY_COMMUNITY": CLUB}
-    program = cli.build_cli(cast(Program, root.LazyProgram()))
-    return CliRunner().invoke(program, ["organisations", "load", str(file), *options], env=environment).output
+    return load_list(file, *options).output
 
 
 def test_the_command_loads_a_list_with_an_unknown_heading(tmp_path: Path) -> None:
@@ -176,6 +180,21 @@ def test_the_command_loads_a_list_with_an_unknown_heading(tmp_path: Path) -> Non
     assert "The names were taken from the column `Member`." in load(file, "--dry-run")
     assert "Added 2 people" in load(file)
     assert "Added 0 people; 2 were already known" in load(file)
+
+
+@pytest.mark.parametrize("name", ["Ada Truro", "Ada"])
+def test_the_command_prints_the_options_for_each_reading(tmp_path: Path, name: str) -> None:
+    file = tmp_path / "list.csv"
+    file.write_text(write_list("Ada,Truro,ada@"), "utf-8")
+
+    refused = load_list(file)
+    (advice,) = (line for line in refused.output.splitlines() if f"`{name}`" in line)
+    options = advice.partition(": ")[2].split()
+
+    assert refused.exit_code == 2
+    assert "Added 1 person" in load(file, *options)
+    file.write_text(f"Name\n{name}", "utf-8")
+    assert "1 was already known" in load(file)
 
 
 @pytest.mark.parametrize(("address", "outcome"), [("l@", "1 person"), ("l at home", "list.csv:2:")])
