@@ -26,11 +26,13 @@ from bot.domain.people.list_choices import (
     READ_AS_HEADINGS,
     SAME_NAME_CHOICE,
     SKIP_PROBLEMS_CHOICE,
+    STATUS_CHOICE,
     Choices,
     build_choice_name,
 )
-from bot.domain.people.list_lines import find_kind
+from bot.domain.people.list_lines import find_kind, read_cell
 from bot.domain.people.list_plans import ImportPlan
+from bot.domain.people.list_statuses import StatusColumn, build_status_key
 from bot.domain.people.organisation_columns import NAME_PARTS, Column, list_meanings
 from bot.domain.people.organisation_import import ListUnclear, ParsedList
 from bot.domain.spelling import fold_text, quote_text
@@ -54,7 +56,7 @@ class OptionsRefused(Exception):
 
 @dataclass(frozen=True, slots=True)
 class ListOptions:
-    """The options of the command. Each text in them has the form WORD=MEANING.
+    """The options of the command. Each text in them has the form WORD=MEANING, except for a status.
 
     `columns`, `classes` and `roles` are the values of `--column`, `--class` and `--role`. A class is a kind
     of organisation.
@@ -71,6 +73,8 @@ class ListOptions:
     is_dry_run: bool = False
     lines: Sequence[str] = ()
     """`--line NUMBER=READING`: whether to import a line, read it as headings or leave it out."""
+    statuses: Sequence[str] = ()
+    """`--status VALUE`: the values of the column “Status” whose lines are imported."""
     has_terminal: bool = False
     """Whether a person runs the command in a terminal, as opposed to a script."""
     joins_sheets: bool = False
@@ -116,8 +120,10 @@ def plan_list_import(tx: Transaction, text: str, options: ListOptions) -> tuple[
         parsed_list = parse_import_list(tx, text, load_localizers(), choices, infers_names=True)
     except ListUnclear as error:
         _check_columns(overrides, error.columns)  # a wrong option is reported instead of the list's problems
+        _check_statuses(options, error.status_column)
         raise
     _check_columns(overrides, parsed_list.columns)
+    _check_statuses(options, parsed_list.status_column)
     _check_lines(overrides, parsed_list)
     plan = plan_import(tx, parsed_list, choices)
     _check_same_names(overrides, plan)
@@ -132,7 +138,22 @@ def _build_choices(overrides: Sequence[_Override], options: ListOptions) -> Choi
         choices.append((ALL_NEW_CHOICE, "yes"))
     if options.skips_problems:
         choices.append((SKIP_PROBLEMS_CHOICE, "yes"))
+    if options.statuses:
+        choices.append(
+            (STATUS_CHOICE, ",".join(build_status_key(read_cell(text)) for text in options.statuses))
+        )
     return tuple(choices)
+
+
+def _check_statuses(options: ListOptions, status_column: StatusColumn | None) -> None:
+    """Refuses a `--status` option for a status that the list does not have."""
+    for text in options.statuses:
+        override = _Override(STATUS_CHOICE, text, meaning="")
+        if status_column is None:
+            raise override.build_error("no column of statuses is read; give it the heading `Status`")
+        if build_status_key(read_cell(text)) not in status_column.chosen_keys:
+            remedy = suggest_word(text, (status.text for status in status_column.statuses if status.text))
+            raise override.build_error(f"no line has this status; {remedy}")
 
 
 def _check_same_names(overrides: Sequence[_Override], plan: ImportPlan) -> None:
@@ -240,6 +261,11 @@ def suggest_options(error: ListUnclear) -> str:
     `error.lacks_names` means that the importer cannot tell which column holds the names. `error.can_skip`
     means that it would help to leave out the lines with problems.
     """
+    status_hint = (
+        _suggest_statuses(error.status_column) if error.status_column and error.lacks_statuses else ""
+    )
+    if status_hint and len(error.problems) == 1:
+        return f"Nothing was changed. {status_hint}"
     faulty_columns = {problem.column for problem in error.problems}
     options = [
         f'--{option} "WORD={option.upper()}"' for option in ("class", "role") if option in faulty_columns
@@ -250,7 +276,21 @@ def suggest_options(error: ListUnclear) -> str:
         options.append("--skip-problems")
     headings = ", ".join(quote_text(column.label) for column in error.columns)
     hint = f"Nothing was changed. These options may help: {', '.join(options)}. The headings are {headings}."
-    return "\n".join((hint, *(_suggest_name_columns(error.columns) if error.lacks_names else ())))
+    name_hints = _suggest_name_columns(error.columns) if error.lacks_names else ()
+    return "\n".join(filter(None, (hint, *name_hints, status_hint)))
+
+
+def _suggest_statuses(status_column: StatusColumn) -> str:
+    statuses = ", ".join(
+        f"{quote_text(status.text) if status.text else 'empty'} ({status.line_count})"
+        for status in status_column.statuses[:_MAX_NAMES_SHOWN]
+    )
+    more = "…" if len(status_column.statuses) > _MAX_NAMES_SHOWN else "."
+    return (
+        f"The statuses are {statuses}{more} "
+        'Add --status "VALUE" for each one to import, and --status "" for empty cells. '
+        f'To import every line, use --column "{status_column.column.label}=none".'
+    )
 
 
 def _suggest_name_columns(columns: Sequence[Column]) -> Iterator[str]:

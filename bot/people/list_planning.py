@@ -58,6 +58,7 @@ def plan_import(tx: Transaction, parsed_list: ParsedList, choices: Choices) -> I
     planner.add_organisations(parsed_list)
     if parsed_list.people:
         planner.add_people(parsed_list.people)
+    planner.note_remaining_members(parsed_list.excluded_people)
     planner.record_missing_delegates(with_known=parsed_list.has_people)
     return planner.plan
 
@@ -215,6 +216,17 @@ class _ImportPlanner:
         for line, entry in accepted_lines:
             group_names = [resolved_groups[fold_text(name)] for name in self._split_groups(line)]
             self._add_roles(line, entry, group_names)
+
+    def note_remaining_members(self, excluded_lines: Iterable[PersonLine]) -> None:
+        """Reports the members whom the list has only with a status that is not imported."""
+        for line in excluded_lines:
+            stored = self._find_stored_organisation(line.organisation)
+            organisation = stored.name if stored else line.organisation
+            for entry in self._people.list_matches(line.name, line.mail, organisation):
+                is_member = entry.member is not None and not entry.is_unconfirmed
+                if is_member and matches_name(entry, line) and entry not in self.plan.people:
+                    problem = phrase("{word} is already in Plenary", word=quote_text(entry.name))
+                    self.add_note(line.line, problem, phrase("an import removes nobody"))
 
     def _match_lines(self, lines: Sequence[PersonLine]) -> list[tuple[PersonLine, PlannedPerson]]:
         """Returns the lines that are not skipped, in the list's order, each with the person whom it means."""

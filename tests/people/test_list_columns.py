@@ -11,7 +11,7 @@ from adapters.teams.render import render_view
 from adapters.teams.spans import Audience
 from adapters.text.catalogues import load_localizers
 from adapters.text_files import read_all_sheets
-from bot.views import Choice, Form
+from bot.views import Choice, Form, Several
 from tests.people.loading import list_people, load, read, send, show
 from tests.rigs.club import Club
 from tests.rigs.office import Office, as_form
@@ -28,11 +28,12 @@ EXPORTED = {
 }
 NGOS = {"Default category": "ngo"}
 ANSWERS = {
-    "01c": {"Full name": "fullname"},
+    "01c": {"Full name": "fullname", "Statuses to import": "Member (3)"},
     "05o": NGOS,
     "09o": NGOS,
     "11c": {"Full name": "Nickname"},
     "14c": {"First name": "Prénom adhérent", "Last name": "Nom adhérent"},
+    "17c": {"Statuses to import": "Active (3)"},
     "18o": {"Delegate": "Focal point", "Meaning of “INGO”": "ngo"},
     "23o": {"Full name": "Your name", "Organisation": "Your organisation", **NGOS},
     "25o": NGOS,
@@ -48,7 +49,7 @@ def club(tmp_path: Path) -> Iterator[Club]:
 
 def choose(office: Office, form: Form, answers: Mapping[str, str]) -> Form:
     """Chooses options by their labels or values, and returns the next form."""
-    menus = {field.label: field.options for field in form.inputs if isinstance(field, Choice)}
+    menus = {field.label: field.options for field in form.inputs if isinstance(field, Choice | Several)}
     values = {
         label: next(option[0] for option in menus[label] if word in option) for label, word in answers.items()
     }

@@ -36,6 +36,10 @@ LinesOption = Annotated[
     list[str] | None,
     typer.Option("--line", metavar="NUMBER=READING", help="How to read a line: load, headings or none."),
 ]
+StatusesOption = Annotated[
+    list[str] | None,
+    typer.Option(metavar="VALUE", help='Import the lines with this status. Use "" for empty cells.'),
+]
 AllNewOption = Annotated[bool, typer.Option("--all-new", help="Treat all other similar names as new.")]
 SkipOption = Annotated[bool, typer.Option("--skip-problems", help="Skip the lines that have problems.")]
 DryRunOption = Annotated[
@@ -59,6 +63,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         role: RolesOption = None,
         same: SameOption = None,
         line: LinesOption = None,
+        status: StatusesOption = None,
         all_new: AllNewOption = False,
         skip_problems: SkipOption = False,
         dry_run: DryRunOption = False,
@@ -79,6 +84,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
             skips_problems=skip_problems,
             is_dry_run=dry_run,
             lines=line or (),
+            statuses=status or (),
             has_terminal=sys.stdin.isatty() and sys.stdout.isatty(),
             joins_sheets=all_sheets,
         )

@@ -263,7 +263,8 @@ def _infer_other_name_part(guesses: list[str], columns: list[Column], answers: S
     `_resolve_name_columns` then reads “Name” as the other part of the name.
     """
     has_name_part = any(guess in NAME_PARTS for guess in guesses)
-    if "name" not in guesses or any(answers) or has_name_part:
+    has_chosen_meaning = any(answer not in ("", LEFT_OUT) for answer in answers)
+    if "name" not in guesses or has_chosen_meaning or has_name_part:
         return
     for index, column in enumerate(columns):
         if guesses[index]:

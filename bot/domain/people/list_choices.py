@@ -39,12 +39,15 @@ SKIP_PROBLEMS_CHOICE = "all_skip"
 """The choice to leave out the lines with problems."""
 ALL_NEW_CHOICE = "all_new"
 """The choice to treat every similar name as new, unless it has a choice of its own."""
+STATUS_CHOICE = "status"
+"""The choice that says which values of a column “Status” to import."""
 _SUBJECTS = (
     "all",
     COLUMN_CHOICE,
     FIELD_CHOICE,
     LINE_CHOICE,
     SAME_NAME_CHOICE,
+    STATUS_CHOICE,
     "class",
     "language",
     "parent",
@@ -53,7 +56,8 @@ _SUBJECTS = (
 )
 """All prefixes of choices' names.
 
-"all" is that of the two choices above. The last five are columns, in which a choice replaces an unknown word.
+"all" is that of `SKIP_PROBLEMS_CHOICE` and `ALL_NEW_CHOICE`. The last five are columns, in which a choice
+replaces an unknown word.
 """
 
 

@@ -31,9 +31,10 @@ from bot.domain.people.list_lines import (
 )
 from bot.domain.people.list_questions import find_unknown_words, lacks_names, list_missing_columns
 from bot.domain.people.list_samples import ORGANISATIONS_HEADER, build_people_header
+from bot.domain.people.list_statuses import StatusColumn, find_status_column, read_status
 from bot.domain.people.list_tables import read_table
 from bot.domain.people.mail import parse_email_address, split_name_and_email
-from bot.domain.people.organisation_columns import Column, has_people, list_duplicate_columns
+from bot.domain.people.organisation_columns import NAME_PARTS, Column, has_people, list_duplicate_columns
 from bot.domain.people.people_lists import PersonLine, read_people
 from bot.domain.refusal import phrase
 from bot.domain.spelling import find_nearest, fold_text, quote_text
@@ -69,11 +70,18 @@ class ParsedList:
 
     The names of the form's menus include it, so that they apply only to this table.
     """
+    status_column: StatusColumn | None
+    """The column that has decided which lines are read, if there is one."""
+    excluded_people: tuple[PersonLine, ...]
+    """The people who are skipped because of their status."""
 
     @property
     def ignored_columns(self) -> tuple[str, ...]:
         """The labels of the columns that have content but are not imported."""
-        return tuple(c.label for c in self.columns if not c.meaning and (c.heading or c.sample))
+        status = self.status_column.column if self.status_column else None
+        return tuple(
+            c.label for c in self.columns if not c.meaning and c != status and (c.heading or c.sample)
+        )
 
     @property
     def has_people(self) -> bool:
@@ -83,8 +91,8 @@ class ParsedList:
 class ListUnclear(ListRefused):
     """A list has problems that the user may solve by choosing other meanings for its columns or words.
 
-    `columns`, `doubts` and `layout` are as in `ParsedList`. `lacks_names` says that the user must be asked
-    which column holds the names.
+    `columns`, `doubts`, `layout` and `status_column` are as in `ParsedList`. `lacks_names` says that the user
+    must be asked which column holds the names.
     """
 
     def __init__(
@@ -93,6 +101,7 @@ class ListUnclear(ListRefused):
         columns: Sequence[Column],
         doubts: Sequence[RowVerdict],
         layout: str,
+        status_column: StatusColumn | None,
         *,
         can_skip: bool = False,
         lacks_names: bool = False,
@@ -101,9 +110,15 @@ class ListUnclear(ListRefused):
         self.columns = columns
         self.doubts = doubts
         self.layout = layout
+        self.status_column = status_column
         self.lacks_names = lacks_names
         self.can_skip = can_skip
         """Whether it would help to leave out the lines with problems."""
+
+    @property
+    def lacks_statuses(self) -> bool:
+        """Whether the user must be asked which statuses to import."""
+        return self.status_column is not None and not self.status_column.chosen_keys
 
 
 @lru_cache(maxsize=1)
@@ -149,14 +164,20 @@ def read_list(
 
     problems = list(list_duplicate_columns(table, columns))
     problems += list_missing_columns(table, columns, context, header)
+    status_column = find_status_column(columns, verdicts, context.choices)
+    if status_column and not status_column.chosen_keys:
+        what = phrase("the list has a column {word}", word=quote_text(status_column.column.label))
+        problems.append(Problem(table.first_line, what, phrase("choose which statuses to import")))
     if problems:
         must_ask_for_names = lacks_names(table, columns, context)
         # The form that asks for the column with the names also asks about unknown words.
         if must_ask_for_names:
             problems += find_unknown_words(verdicts, columns, context)
-        raise ListUnclear(problems, columns, doubts, table.layout, lacks_names=must_ask_for_names)
+        raise ListUnclear(
+            problems, columns, doubts, table.layout, status_column, lacks_names=must_ask_for_names
+        )
 
-    reader = _ListReader(context, columns)
+    reader = _ListReader(context, columns, status_column)
     for verdict in verdicts:
         if not reader.can_continue:
             break
@@ -168,7 +189,9 @@ def read_list(
         reader.resolve_classes({fold_text(name) for name in (*known_names, *former)})
         reader.resolve_parents(known_names)
     if reader.problems:
-        raise ListUnclear(reader.problems.collect(), columns, doubts, table.layout, can_skip=can_skip)
+        raise ListUnclear(
+            reader.problems.collect(), columns, doubts, table.layout, status_column, can_skip=can_skip
+        )
     return reader.finish(doubts, table.layout)
 
 
@@ -178,6 +201,7 @@ class _ListReader:
 
     context: ListContext
     columns: tuple[Column, ...]
+    status_column: StatusColumn | None
     problems: ProblemCollector = field(default_factory=ProblemCollector)
     notes: ProblemCollector = field(default_factory=ProblemCollector)
     rows: list[tuple[int, OrganisationRow]] = field(default_factory=list)
@@ -190,6 +214,7 @@ class _ListReader:
     The structure is folded name -> column -> (line, value).
     """
     people: list[PersonLine] = field(default_factory=list)
+    excluded_people: list[PersonLine] = field(default_factory=list)
 
     def __post_init__(self) -> None:
         self._imported_columns = [
@@ -217,15 +242,35 @@ class _ListReader:
             notes=self.notes.collect(),
             doubts=doubts,
             layout=layout,
+            status_column=self.status_column,
+            excluded_people=tuple(self.excluded_people),
         )
 
     def add_row(self, verdict: RowVerdict) -> None:
         """Turns a row into an entry, a problem or a note. Every row of the list passes through here."""
         number, cells = verdict.row
-        if verdict.reading == READ_AS_ENTRY:
+        if verdict.reading != READ_AS_ENTRY:
+            if verdict.reason:
+                self.notes.add(Problem(number, verdict.reason, phrase("skipped")))
+            return
+        status = read_status(cells, self.status_column.column) if self.status_column else ""
+        if self.status_column and not self.status_column.is_chosen(status):
+            self._exclude_entry(number, cells, status)
+        else:
             self._add_entry(number, cells)
-        elif verdict.reason:
-            self.notes.add(Problem(number, verdict.reason, phrase("skipped")))
+
+    def _exclude_entry(self, number: int, cells: Sequence[str], status: str) -> None:
+        """Skips an entry whose status the user has not chosen. Its faults do not matter."""
+        what = (
+            phrase("the status is {word}", word=quote_text(status))
+            if status
+            else phrase("the status is empty")
+        )
+        self.notes.add(Problem(number, what, phrase("skipped")))
+        if self._has_people:
+            picked = self._pick_cells(cells)
+            identity = {column: picked.get(column, "") for column in (*NAME_PARTS, "name", "mail")}
+            self.excluded_people += read_people(ListLine(number, identity, self.context))
 
     def _pick_cells(self, cells: Sequence[str]) -> dict[str, str]:
         """Returns the non-empty cells of the imported columns, by meaning."""

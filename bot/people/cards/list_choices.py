@@ -26,6 +26,7 @@ from bot.domain.people.list_choices import (
     READ_AS_HEADINGS,
     SAME_NAME_CHOICE,
     SKIP_PROBLEMS_CHOICE,
+    STATUS_CHOICE,
     build_choice_name,
     build_line_choice_name,
     join_cells,
@@ -33,6 +34,7 @@ from bot.domain.people.list_choices import (
 from bot.domain.people.list_entries import RowVerdict
 from bot.domain.people.list_lines import guess_kind
 from bot.domain.people.list_plans import ImportPlan, SimilarName
+from bot.domain.people.list_statuses import ALL_STATUSES, StatusColumn
 from bot.domain.people.organisation_columns import (
     Column,
     build_field_choice_name,
@@ -47,7 +49,7 @@ from bot.ports import Transaction
 from bot.views import Choice, Input, Several
 
 MAX_CHOICES = 20
-"""The limit for each kind of input: corrections, similar names, words and lines."""
+"""The limit for each kind of input: corrections, similar names, words, lines and statuses."""
 WIDE_LIST_COLUMNS = 20
 """A list with more columns gets fewer and shorter menus, because a card in Teams holds only 28 KB."""
 MAX_EXCERPT_LENGTH = 60
@@ -86,6 +88,7 @@ def build_corrections(tx: Transaction, refusal: ListRefused, l10n: Localizer) ->
     if not isinstance(refusal, ListUnclear):
         return tuple(inputs)
 
+    inputs = [*_build_status_question(refusal.status_column, l10n), *inputs]
     if refusal.can_skip:
         inputs.append(_build_checkbox(SKIP_PROBLEMS_CHOICE, l10n.words("Skip lines with errors")))
     has_default_class_menu = build_choice_name("class", "") in problems_by_choice
@@ -111,7 +114,10 @@ def build_preview_inputs(
     tx: Transaction, parsed_list: ParsedList, plan: ImportPlan, l10n: Localizer
 ) -> tuple[tuple[Input, ...], tuple[str, ...]]:
     """Returns the inputs for the preview of an import, and the names of those that start collapsed."""
-    questions = _build_similar_name_questions(plan, l10n)
+    questions = [
+        *_build_similar_name_questions(plan, l10n),
+        *_build_status_question(parsed_list.status_column, l10n),
+    ]
     column_menus = [
         *_build_column_menus(tx, parsed_list.columns, parsed_list.layout, l10n),
         *_build_default_class_menu(tx, parsed_list.columns, l10n),
@@ -139,6 +145,20 @@ def _build_similar_name_questions(plan: ImportPlan, l10n: Localizer) -> list[Inp
             _build_checkbox(ALL_NEW_CHOICE, l10n.words("Treat all other similar names as new entries"))
         )
     return questions
+
+
+def _build_status_question(status_column: StatusColumn | None, l10n: Localizer) -> list[Input]:
+    """Returns the checkboxes for the statuses to import, each with its number of lines."""
+    if status_column is None:
+        return []
+    options = [
+        (status.key, f"{status.text[:MAX_EXCERPT_LENGTH] or l10n.words('No status')} ({status.line_count})")
+        for status in status_column.statuses[:MAX_CHOICES]
+    ]
+    if len(status_column.statuses) > MAX_CHOICES:
+        options.insert(0, (ALL_STATUSES, l10n.words("All lines")))
+    ticked = tuple(key for key, _ in options if key in status_column.chosen_keys)
+    return [Several(STATUS_CHOICE, l10n.words("Statuses to import"), tuple(options), ticked, stays_open=True)]
 
 
 def _build_word_menus(tx: Transaction, parsed_list: ParsedList, l10n: Localizer) -> list[Choice]:

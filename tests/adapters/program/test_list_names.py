@@ -208,3 +208,11 @@ def test_the_command_names_a_guessed_encoding_even_if_it_refuses_the_list(
 
     assert outcome in said
     assert "read as Windows-1252, which gives `£ucja B¹k`; if that is wrong, save the file as UTF-8" in said
+
+
+def test_leaving_out_the_statuses_does_not_change_the_names(club: Office) -> None:
+    text = "Name;Vorname;Status\nQuill;Ada;Aktiv\nMarsh;Bo;Passiv"
+
+    _, plan = club.do(lambda tx: plan_list_import(tx, text, ListOptions(columns=["Status=none"])))
+
+    assert [entry.name for entry in plan.people] == FULL

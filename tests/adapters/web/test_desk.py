@@ -94,6 +94,18 @@ def test_a_unicode_file_gets_no_warning(secretary: Browser, encoding: str) -> No
     assert "UTF-8" not in uploads(secretary, LIST.encode(encoding)).text
 
 
+def test_the_page_asks_which_statuses_to_import(site: Website, secretary: Browser) -> None:
+    asked = uploads(secretary, b"name,class,Status\nHeron,ngo,Active\nOtter,ngo,Resigned\n")
+    active, resigned = (box for box in asked.elements.of("input") if box.get("type") == "checkbox")
+    form = asked.form("field-list")
+
+    assert "Which statuses do you want to import?" in asked.text
+    assert "checked" not in {*active, *resigned}
+    preview = secretary.post(form.action, {**form.fields, active["name"]: active["value"]})
+    secretary.press(preview, "Import now")
+    assert names(site) & {"Heron", "Otter"} == {"Heron"}
+
+
 def test_what_is_wrong_with_a_file_is_said_and_can_be_mended_there(site: Website, secretary: Browser) -> None:
     shown = uploads(secretary, b"name,class\nHeron,ngoo\n")
 
