@@ -174,11 +174,12 @@ def _check_same_names(overrides: Sequence[_Override], plan: ImportPlan) -> None:
 
 
 def _describe_similar_names(plan: ImportPlan) -> list[str]:
-    """Returns a sentence for each similar name that no option has explained."""
-    return [
-        f"{quote_text(similar.name)} is similar to {quote_text(similar.other)}."
-        for similar in plan.open_questions
-    ]
+    """Returns a sentence for each similar name that no option has explained.
+
+    Namesakes are shown with their email addresses.
+    """
+    pairs = (one.labels if one.name == one.other else (one.name, one.other) for one in plan.open_questions)
+    return [f"{quote_text(name)} is similar to {quote_text(other)}." for name, other in pairs]
 
 
 def list_warnings(plan: ImportPlan) -> list[str]:

@@ -16,7 +16,7 @@ question in the preview (`plan.similar`). The answers come back as `choices`, an
 - A stored organisation is `unlisted` if it is not a member.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 
@@ -40,6 +40,7 @@ from bot.domain.tables import Problem
 from bot.facts.lookalikes import is_waiting
 from bot.facts.people import find_account_owner
 from bot.groups.names import check_names
+from bot.people.list_differences import StoredOrganisations, compare_organisation, compare_person
 from bot.people.listed_people import PeopleIndex, matches_name
 from bot.ports import Transaction
 
@@ -159,6 +160,25 @@ class _ImportPlanner:
                 self.plan.new_organisations.append(replace(row, parent=parent))
         self.plan.ended = [name for name, stored in self._mentioned.items() if stored.unlisted]
         self.plan.known_count = len(self._mentioned) - len(self.plan.ended)
+        for note in self._compare_organisations(parsed_list):
+            self.plan.notes.add(note)
+
+    def _compare_organisations(self, parsed_list: ParsedList) -> Iterator[Problem]:
+        """Yields the differences between each row and the stored or new organisation that it means."""
+        stored_organisations = StoredOrganisations(self._tx)
+        new_rows = {row.name: row for row in self.plan.new_organisations}
+        for line, row in zip(parsed_list.lines, parsed_list.rows, strict=True):
+            name = self._organisation_names[fold_text(row.name)]
+            if name == row.name and name in new_rows:
+                continue
+            listed = (
+                replace(row, parent=self._organisation_names[fold_text(row.parent)]) if row.parent else row
+            )
+            stated_lines = parsed_list.stated_lines[fold_text(row.name)]
+            if name in new_rows:
+                yield from compare_organisation(line, listed, new_rows[name], stated_lines)
+            elif not self._mentioned[name].unlisted:
+                yield from stored_organisations.compare(line, listed, self._mentioned[name], stated_lines)
 
     def _find_stored_organisation(self, name: str) -> Organisation | None:
         return self._stored_organisations.get(fold_text(name))
@@ -328,6 +348,8 @@ class _ImportPlanner:
             return None
         entry = self._people.record_line(match, line, organisation)
         self._listed_as.setdefault(entry, line.name)
+        for note in compare_person(self._tx, line, entry):
+            self.plan.notes.add(note)
         return entry
 
     def _find_chosen(self, line: PersonLine, organisation: str) -> list[PlannedPerson]:

@@ -57,6 +57,8 @@ class ParsedList:
     """One for each organisation. In a list of people, a registered organisation may have no class."""
     lines: tuple[int, ...]
     """For each of `rows`, the number of the line on which it first appears."""
+    stated_lines: Mapping[str, Mapping[str, int]]
+    """The line that states an organisation's class, parent or votes, as folded name -> column -> line."""
     columns: tuple[Column, ...]
     people: tuple[PersonLine, ...]
     meanings: tuple[tuple[str, str, str], ...]
@@ -209,7 +211,7 @@ class _ListReader:
     row_indexes: dict[str, int] = field(default_factory=dict)
     """The index in `rows` of each organisation, by folded name."""
     details: dict[str, dict[str, tuple[int, object]]] = field(default_factory=dict)
-    """The details that a list of people gives for each organisation.
+    """The details that the list gives for each organisation.
 
     The structure is folded name -> column -> (line, value).
     """
@@ -236,6 +238,10 @@ class _ListReader:
         return ParsedList(
             rows=tuple(row for _, row in self.rows),
             lines=tuple(line for line, _ in self.rows),
+            stated_lines={
+                name: {column: line for column, (line, _) in details.items()}
+                for name, details in self.details.items()
+            },
             columns=self.columns,
             people=tuple(self.people),
             meanings=tuple((column, word, meaning) for (column, _), (word, meaning) in used_words.items()),
@@ -334,6 +340,18 @@ class _ListReader:
         if folded_name:
             self.row_indexes.setdefault(folded_name, len(self.rows))
         self.rows.append((line.number, row))
+        stated = {"class": row.kind, "votes": row.votes}
+        self.details[folded_name] = {
+            column: (line.number, value) for column, value in stated.items() if line.read(column)
+        }
+        alternate, address = _split_person(line.read("alternate"))
+        if address:
+            what = phrase(
+                "the email address of {word} is listed as {value}",
+                word=quote_text(alternate),
+                value=quote_text(address),
+            )
+            self.notes.add(Problem(line.number, what, phrase("this is not applied")))
         # In a list of organisations, the address is the delegate's.
         if row.mail and not row.delegate:
             what = phrase("there is an email address but no name for the delegate")
