@@ -17,11 +17,17 @@ from adapters.program.community_changes import describe_loading
 from adapters.program.counts import summarise_community
 from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
 from adapters.program.doctor import diagnose
-from adapters.program.organisation_lists import ListOptions, describe_plan, list_warnings, plan_list_import
+from adapters.program.organisation_lists import (
+    ListOptions,
+    check_spelling,
+    describe_plan,
+    list_warnings,
+    plan_list_import,
+)
 from adapters.program.server import run_async
 from adapters.program.settings import Settings, SettingsErrors
 from adapters.program.settings_sources import read_settings
-from adapters.text_files import read_all_sheets, read_table_text
+from adapters.text_files import DecodedFile, read_all_sheets, read_table_text
 from bot.domain.people.list_plans import ImportPlan
 from bot.domain.people.list_tables import MAX_LIST_LENGTH, TOO_LARGE_PROBLEM
 from bot.domain.people.organisation_import import ParsedList
@@ -92,7 +98,7 @@ class Maintenance:
         # The note says how the file was read, if it could have been read in another way.
         notes = [f"Check the list ({table.note})."] if table.note else []
         try:
-            parsed_list, plan = run_async(_import_list(settings, table.text, options))
+            parsed_list, plan = run_async(_import_list(settings, table, options))
         except ListRefused as refusal:
             refusal.__notes__ = notes  # a wrong guess may be the cause
             raise
@@ -212,21 +218,26 @@ def find_replaced_setting(settings: Settings, source: str) -> str:
     return "" if configured_source == source else settings.community
 
 
-async def _import_list(settings: Settings, text: str, options: ListOptions) -> tuple[ParsedList, ImportPlan]:
+async def _import_list(
+    settings: Settings, file: DecodedFile, options: ListOptions
+) -> tuple[ParsedList, ImportPlan]:
     """Imports a list unless it is a dry run, and returns the parsed list and the plan of its changes.
 
     The list is first checked in a read-only transaction, so that ballots wait only for the import itself.
     """
 
     def load(tx: Transaction) -> tuple[ParsedList, ImportPlan]:
-        parsed_list, plan = plan_list_import(tx, text, options)
+        parsed_list, plan = plan_list_import(tx, file.text, options)
         organisation_import.apply_import_plan(tx, plan, actor_id=None)
         return parsed_list, plan
 
     async with open_checked_store(settings, Clock()) as store:
         await store.run(lambda tx: _ensure_community(tx, settings))
-        preview = await store.read(lambda tx: plan_list_import(tx, text, options))
-        return preview if options.is_dry_run else await store.run(load)
+        parsed_list, plan = await store.read(lambda tx: plan_list_import(tx, file.text, options))
+        if options.is_dry_run:
+            return parsed_list, plan
+        check_spelling(file, plan, options)
+        return await store.run(load)
 
 
 async def _begin_epoch(settings: Settings) -> RestoreSummary:

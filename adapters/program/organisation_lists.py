@@ -16,6 +16,8 @@ from itertools import pairwise
 from adapters.file_problems import suggest_word, to_file_problem
 from adapters.program.counts import format_count
 from adapters.text.catalogues import load_localizers
+from adapters.text_files import DecodedFile
+from bot.domain.garbled_text import list_cells_with_lost_letters
 from bot.domain.people.column_guesses import has_letters
 from bot.domain.people.list_choices import (
     ALL_NEW_CHOICE,
@@ -79,10 +81,12 @@ class ListOptions:
     """Whether a person runs the command in a terminal, as opposed to a script."""
     joins_sheets: bool = False
     """Whether to read the other sheets with the same headings too."""
+    accepts_spelling: bool = False
+    """Whether to import names whose letters may have been misread or lost."""
 
     @property
-    def stops_at_similar_names(self) -> bool:
-        """Whether a name that is similar to an existing one stops the import until an option explains it.
+    def stops_at_doubts(self) -> bool:
+        """Whether a similar name or a doubtful spelling stops the import until an option explains it.
 
         That is so in a terminal, and with any option other than `--dry-run`. A script that passes no options
         relies on every new name being imported.
@@ -127,7 +131,7 @@ def plan_list_import(tx: Transaction, text: str, options: ListOptions) -> tuple[
     _check_lines(overrides, parsed_list)
     plan = plan_import(tx, parsed_list, choices)
     _check_same_names(overrides, plan)
-    if plan.open_questions and options.stops_at_similar_names:
+    if plan.open_questions and options.stops_at_doubts:
         raise OptionsRefused([*_describe_similar_names(plan), _SIMILAR_NAMES_REMEDY])
     return parsed_list, plan
 
@@ -156,16 +160,30 @@ def _check_statuses(options: ListOptions, status_column: StatusColumn | None) ->
             raise override.build_error(f"no line has this status; {remedy}")
 
 
-def _check_same_names(overrides: Sequence[_Override], plan: ImportPlan) -> None:
-    """Refuses `--same NAME=OTHER` if NAME would still be added as new, because OTHER was not found."""
-    new_names = [
+def _list_new_names(plan: ImportPlan) -> list[str]:
+    return [
         *(row.name for row in plan.new_organisations),
         *plan.new_groups,
         *(person.name for person in plan.new_people),
     ]
+
+
+def check_spelling(file: DecodedFile, plan: ImportPlan, options: ListOptions) -> None:
+    """Refuses to store names that may be garbled, because a second import would not correct them."""
+    if options.accepts_spelling or not options.stops_at_doubts:
+        return
+    appointees = (name for row in plan.new_organisations for name in (row.delegate, row.alternate))
+    names = "\n".join((*_list_new_names(plan), *appointees))
+    if list_cells_with_lost_letters(names) or (file.code_page and not names.isascii()):
+        remedy = "Nothing was changed. If the names are spelt correctly, add --accept-spelling."
+        raise OptionsRefused([f"Check the list ({file.note}).", remedy])
+
+
+def _check_same_names(overrides: Sequence[_Override], plan: ImportPlan) -> None:
+    """Refuses `--same NAME=OTHER` if NAME would still be added as new, because OTHER was not found."""
     # If a choice has merged two similar names, `answer` is the other name.
     merged_names = [similar.name for similar in plan.similar if similar.answer == similar.other]
-    choices_for_new_names = {build_choice_name(SAME_NAME_CHOICE, name) for name in new_names}
+    choices_for_new_names = {build_choice_name(SAME_NAME_CHOICE, name) for name in _list_new_names(plan)}
     choices_for_merged_names = {build_choice_name(SAME_NAME_CHOICE, name) for name in merged_names}
     unmerged_choices = choices_for_new_names - choices_for_merged_names
     for override in overrides:

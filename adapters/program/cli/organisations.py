@@ -48,6 +48,9 @@ DryRunOption = Annotated[
 SheetsOption = Annotated[
     bool, typer.Option("--all-sheets", help="Also read the other sheets with the same headings.")
 ]
+SpellingOption = Annotated[
+    bool, typer.Option("--accept-spelling", help="Import names whose accents had to be guessed.")
+]
 PeopleOption = Annotated[bool, typer.Option("--people", help="Print a list with one line per person.")]
 
 
@@ -68,6 +71,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         skip_problems: SkipOption = False,
         dry_run: DryRunOption = False,
         all_sheets: SheetsOption = False,
+        accept_spelling: SpellingOption = False,
     ) -> None:
         """Import organisations, or people with their groups, from a spreadsheet or a CSV file."""
         from adapters.file_problems import to_file_problem
@@ -87,6 +91,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
             statuses=status or (),
             has_terminal=sys.stdin.isatty() and sys.stdout.isatty(),
             joins_sheets=all_sheets,
+            accepts_spelling=accept_spelling,
         )
         try:
             summary, warnings = program.load_organisations(file, options)
