@@ -22,7 +22,7 @@ from datetime import datetime
 from bot.commands.command import Takes
 from bot.commands.context import ArgumentValue, Context
 from bot.commands.fitting import CHOICE_TYPES
-from bot.commands.forms import describe_values, format_form_title, format_submit_label
+from bot.commands.forms import describe_values, format_form_title, format_submit_label, open_form
 from bot.commands.left_out import build_left_out_field
 from bot.commands.periods import split_period
 from bot.commands.proposals import (
@@ -139,7 +139,15 @@ def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
     body = (*texts, *_render_foreign_times(ctx), *_render_recipients(ctx, proposal))
 
     values_length = sum(map(len, values.values())) + len(agreement.get(LEFT_OUT_FIELD, ""))
-    if proposal.inputs or values_length > MAX_BUTTON_ARGUMENT_LENGTH:
+    is_too_long = values_length > MAX_BUTTON_ARGUMENT_LENGTH
+    if proposal.answers:
+        if is_too_long:
+            form = open_form(ctx, values)
+            notice = ctx.l10n.paragraph(proposal.title, style=Style.NOTICE)
+            return Reply(replace(form, intro=(notice, *form.intro)), is_question=True)
+        answers = _build_answer_buttons(ctx, proposal.answers, values, agreement)
+        return Reply(ctx.l10n.card(proposal.title, *body, *answers), is_question=True)
+    if proposal.inputs or is_too_long:
         form = _build_question_form(ctx, proposal, {**values, **agreement}, body)
         return Reply(form, is_question=True)
 
@@ -195,6 +203,19 @@ def _build_yes_buttons(ctx: Context, proposal: Proposal, values: Mapping[str, st
         args = _build_args(ctx, {**values, VARIANT_FIELD: WARNING_ACCEPTED})
         buttons.append(Button(proposal.variant, ctx.command.name, args.to_button()))
     return buttons
+
+
+def _build_answer_buttons(
+    ctx: Context,
+    answers: Mapping[str, Mapping[str, str]],
+    values: Mapping[str, str],
+    agreement: Mapping[str, str],
+) -> Iterator[Button]:
+    """Yields a button for each answer. None is highlighted, so that a typed “yes” presses none."""
+    for label, answer in answers.items():
+        opens_form = OPEN_FORM_FIELD in answer
+        args = _build_args(ctx, {**values, **answer, **({} if opens_form else agreement)})
+        yield Button(label, ctx.command.name, args.to_button(), form=opens_form)
 
 
 def _render_foreign_times(ctx: Context) -> Iterator[Element]:

@@ -21,6 +21,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.commands.context import Context
+from bot.domain.spelling import fold_text
 from bot.facts.questions import NEVER_MIND_BUTTON, Question, find_question
 from bot.reading.intents import Intent, ParseResult, answer_proposal, read_as_press
 from bot.reading.line import Line
@@ -148,6 +149,12 @@ def _read_yes_or_no(line: Line, yes_or_no: str) -> ParseResult | None:
     if question.proposed:  # it erases something
         danger_button = replace(question.proposed, style=Style.DANGER)
         card = ctx.l10n.card(ctx.l10n.words("Press the button to confirm"), danger_button)
+        return Reply(card, is_question=True)
+    for button in question.buttons:
+        if fold_text(button.label) == fold_text(line.text):  # “agreed” also means yes
+            return answer_proposal(button)
+    if question.buttons:  # it has several answers, and none of them is “yes”
+        card = ctx.l10n.card(ctx.l10n.words("Which one do you mean?"), *question.buttons)
         return Reply(card, is_question=True)
     return Reply(ctx.l10n.card(ctx.l10n.words("Submit the form to confirm")), refused=True)
 
