@@ -22,7 +22,7 @@ class EarlierTexts(Subject):
         self._parent_column = parent_column
 
     def add(
-        self, parent_id: int, version: int, text: str, member_id: int, **other_columns: str | None
+        self, parent_id: int, version: int, text: str, member_id: int, **other_columns: str | bool | None
     ) -> None:
         """Stores a text that `member_id` is replacing. `other_columns` are further values for the row."""
         values = {"version": version, "text": text, "member_id": member_id, "at": self._sql.now}

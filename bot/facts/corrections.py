@@ -58,7 +58,13 @@ def list_current_facts(tx: Transaction, meeting_id: int) -> Iterator[MinutedFact
             yield MinutedFact(FactKind.GUEST, str(guest.id), detail=expect(guest.presence).value)
     for entry in tx.decisions.of_meeting(meeting_id):
         if entry.text:
-            yield MinutedFact(FactKind.ENTRY, str(entry.id), entry.text, detail=_format_detail(entry))
+            yield MinutedFact(
+                FactKind.ENTRY,
+                str(entry.id),
+                entry.text,
+                detail=_format_detail(entry),
+                is_rejected=entry.is_rejected,
+            )
     for text in tx.minute_texts.of_meeting(meeting_id):
         yield MinutedFact(FactKind.TEXT, f"{text.key} {text.language}", text.text, detail=text.source)
     # `tx.days` gives each action item the owner that the minutes name, even if it was handed over since.

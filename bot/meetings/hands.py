@@ -101,11 +101,6 @@ def build_hand_values(count: HandCount | None) -> Mapping[str, str]:
     return {param.name: value for param, value in zip(HAND_COUNT_PARAMS, values, strict=True)}
 
 
-def has_hand_inputs(ctx: Context) -> bool:
-    """Whether the request comes from a form with the numbers, even if they are empty."""
-    return any(param.name in ctx.request.args.by_name for param in HAND_COUNT_PARAMS)
-
-
 def read_hands(ctx: Context) -> RaisedHands | None:
     """Returns the entered hands, or None if nothing was entered. Refuses incomplete or invalid numbers."""
     if not any(ctx.text(param.name) for param in HAND_COUNT_PARAMS):

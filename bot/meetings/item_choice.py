@@ -1,5 +1,7 @@
 """Finds the agenda item that a request is about."""
 
+from dataclasses import replace
+
 from bot.commands.context import Context
 from bot.domain.meetings import agenda as rules
 from bot.domain.meetings.meetings import Meeting
@@ -9,6 +11,7 @@ from bot.facts.agenda import list_agenda_items, read_item_as_listed
 from bot.facts.meetings import read_meeting
 from bot.facts.proceedings import find_current_item
 from bot.meetings.meeting_choice import require_named_meeting
+from bot.views import Form
 
 _ITEM_AT_HAND_FIELD = "at-item"
 """The hidden field in which a confirmation's button carries the id of the item."""
@@ -36,6 +39,12 @@ def find_item_at_hand(
     if item:
         ctx.pinned_values[_ITEM_AT_HAND_FIELD] = str(item.id)  # the confirmation's button sends these values
     return item
+
+
+def carry_item_at_hand(ctx: Context, form: Form) -> Form:
+    """Passes the item that a question has remembered on to the form that its button opens."""
+    item_id = ctx.pinned_values.get(_ITEM_AT_HAND_FIELD) or ctx.request.args.by_name.get(_ITEM_AT_HAND_FIELD)
+    return replace(form, args=(*form.args, (_ITEM_AT_HAND_FIELD, item_id))) if item_id else form
 
 
 def require_agenda_item(ctx: Context, text: str, meeting: Meeting | None) -> rules.Item:

@@ -322,6 +322,7 @@ minutes = table(
     Column("present", Integer),
     Column("quorum", Integer),
     Column("is_late", Flag),
+    Column("is_rejected", Flag, nullable=False, server_default="0"),
     UniqueConstraint("meeting_id", "kind", "number"),
     never_reuse_ids=True,
 )
@@ -331,6 +332,7 @@ minutes = table(
 - `markdown_from` is the first version of the text that is Markdown. Earlier ones are plain text.
 - `saved_at` is when the notes were last saved. It is NULL for a decision.
 - `hands` is the show of hands with its result, as JSON.
+- `is_rejected` says that the proposal was rejected without a show of hands.
 - `present` and `quorum` say how many voters were present and how many had to be. `is_late` says that the
   decision was recorded after the meeting.
 """
@@ -344,6 +346,7 @@ minute_versions = table(
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     instant_column("at"),
     Column("hands", Text),
+    Column("is_rejected", Flag, nullable=False, server_default="0"),
     without_rowid=True,
 )
 """The earlier texts of rows in `minutes`. `member_id` and `at` say who replaced each text, and when."""
@@ -377,6 +380,7 @@ minuted_facts = table(
     text_column("detail"),
     Column("member_id", Id, ForeignKey("members.id")),
     optional_instant_column("due_at"),
+    Column("is_rejected", Flag, nullable=False, server_default="0"),
 )
 """The facts as they were at the latest version of unpublished minutes.
 

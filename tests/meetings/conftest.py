@@ -37,7 +37,7 @@ def archive(room: Room) -> Room:
     room.begins(room.first)
     room.office.open_motion("lead", "training “Do we keep the customs guide?”")
     room.says("lead", "motion training “A draft on customs?”")
-    room.says("clerk", "decide 1 Les règles des Customs restent.")
+    room.does("clerk", "decide 1 Les règles des Customs restent.")
     return room
 
 

@@ -57,8 +57,8 @@ def test_the_form_says_who_is_present_and_what_the_quorum_is(club: Makers) -> No
     for line in ("decide 1", "item-decision 1"):
         form = open_form(club, "Sam", line)
         assert "5 members are present. The quorum is 4." in read_view(form)
-        assert [field.label for field in form.inputs][-5:] == [
-            "Proposal", "Votes for (show of hands)", "Votes against (show of hands)",
+        assert [field.label for field in form.inputs][-6:] == [
+            "Proposal", "Outcome", "Votes for (show of hands)", "Votes against (show of hands)",
             "Abstentions", "Two-thirds majority required",
         ]  # fmt: skip
 
@@ -188,7 +188,7 @@ def test_two_of_six_are_warned_and_the_minutes_say_so(club: Makers) -> None:
     mark(club, "Sam, Ana")
     short = "2 members were present. The quorum of 4 was not met."
 
-    question = club.asks("Sam", *split_command("decide 1 “The fee rises to 50 euros.”"))
+    question = club.agrees("Sam", club.asks("Sam", *split_command("decide 1 “The fee rises to 50 euros.”")))
     assert short in read_reply(question)
     assert list_recorded(club) == []
     club.agrees("Sam", question)
@@ -208,7 +208,7 @@ def test_a_decision_keeps_its_count_when_people_leave(club: Makers) -> None:
     mark(club, "Cleo, Dev", "absent")
 
     assert "than there are voters present (3)" in read_reply(record(club, "Sam", "3/2/0"))
-    assert "Record this decision without a quorum?" in read_reply(record(club, "Sam", None))
+    assert "Record this decision without a quorum?" in read_reply(record(club, "Sam", None, outcome="agreed"))
     assert REJECTED in read_reply(correct(club, "Sam", "1.1", "2/3/0"))
     assert [entry.headcount for entry in list_recorded(club)] == [Headcount(5, 4)]
 
@@ -251,7 +251,7 @@ def test_hands_are_corrected_added_and_removed_like_the_text(club: Makers) -> No
     club.does("Sam", "withdraw-decision 1.1")
     assert f"Passed: {TOUR}" in club.reads("Sam", f"decide 1.1 {TOUR}")
 
-    correct(club, "Sam", "1.1", "//")
+    correct(club, "Sam", "1.1", "//", outcome="agreed")
     assert [(entry.count, entry.headcount) for entry in list_recorded(club)] == [(None, None)]
 
 

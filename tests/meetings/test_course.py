@@ -145,6 +145,8 @@ def test_the_reply_to_a_note_has_a_button_for_the_next_item(at_fleet: Room) -> N
 )
 def test_other_answers_name_the_current_item_and_lead_on(at_fleet: Room, line: str) -> None:
     card = at_fleet.office.chats("clerk", line)
+    if line.startswith("decide"):
+        card = at_fleet.office.presses("clerk", card, "Agreed")
 
     assert "Now: Fleet" in words(card.body)
     assert card.buttons[0].label == "Next: Fuel"

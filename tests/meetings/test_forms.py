@@ -198,7 +198,7 @@ def test_a_form_saves_nothing_untouched_and_overwrites_nothing_newer(
         "action “Call” ana in 5d",
     )
     for line in prepared:
-        three_days.says("clerk", line)
+        three_days.does("clerk", line)
     opened = types(three_days, opens)
     before = read_state(three_days)
 
@@ -232,7 +232,7 @@ def test_a_correction_of_the_minutes_shows_a_newer_one_and_keeps_its_text(minute
         ("item", {"title": "Trucks"}, "Propose this item for Autumn?"),
         ("action", {"text": "Call", "person": "ana", "due": "in 5d"}, "Assign this action item to ana?"),
         ("done", {"action": "1"}, "Mark this action item as done?"),
-        ("decide", {"meeting": "1", "text": "We meet."}, "Record this decision for Autumn?"),
+        ("decide", {"meeting": "1", "text": "We meet."}, "What did the meeting decide?"),
         ("paper", {"link": "https://x.test/a", "title": "Plan"}, "Submit this paper for Autumn?"),
     ],
 )

@@ -101,7 +101,7 @@ def test_a_cleared_name_disappears_from_the_minutes_without_changing_the_hash(mi
 def test_it_keeps_its_words_whatever_is_recorded_later(minuted: HeldMeeting) -> None:
     before = read(minuted.edition())
 
-    minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
+    minuted.does("chair", "decide 1 “We meet in Dakar as well.”")
     assert read(minuted.edition()) == before
     assert "Nothing has changed since" not in minuted.says("clerk", "note 1 draft")
     assert "Decision: We meet in Dakar as well." in read(minuted.edition())
@@ -133,7 +133,7 @@ def test_the_secretariat_is_asked_to_read_the_note_then_to_correct_it_and_to_sen
 
 
 def test_an_existing_draft_is_not_redrafted_automatically(minuted: HeldMeeting) -> None:
-    minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
+    minuted.does("chair", "decide 1 “We meet in Dakar as well.”")
 
     minuted.passes(days=5)
 
@@ -147,7 +147,7 @@ def test_a_correction_takes_the_place_of_words_and_outlives_another_draft(minute
     assert "Translate: French" in answer
     assert "Actions\nOne action was agreed.\nItem | Action" in read(minuted.edition())
     assert "One action was agreed.\nVous lisez ici l’original" in read(minuted.edition(language="fr"))
-    minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
+    minuted.does("chair", "decide 1 “We meet in Dakar as well.”")
     minuted.says("clerk", "note 1 draft")
     assert "One action was agreed." in read(minuted.edition())
     minuted.says("clerk", "correct 1 actions en -")
@@ -345,7 +345,7 @@ def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(hel
     assert state(held) is MinutesState.DRAFT
     assert held.told("note") == {"clerk"}
     held.says("clerk", "correct 1 attendance en Dede Aid was online.")
-    held.says("chair", "decide 1 “We meet in Dakar as well.”")
+    held.does("chair", "decide 1 “We meet in Dakar as well.”")
     held.says("clerk", "note 1 draft")
     assert "Dakar" in read(held.edition())
     assert "Consensus call" not in read(held.edition())
@@ -373,7 +373,7 @@ def test_minutes_cannot_be_changed_while_a_vote_on_them_is_open(held: HeldMeetin
 
     assert f"vote {motion}" in held.says("clerk", "correct 1 agenda en Prices were discussed.")
     assert f"vote {motion}" in held.says("clerk", "note 1 draft")
-    for line in ("note 1", "decide 1 We buy fuel.", "desk"):
+    for line in ("note 1", "decide 1.1 We buy fuel.", "desk"):
         labels = {button.label for button in held.office.chats("clerk", line).buttons}
         assert labels.isdisjoint({"Correct minutes", "Send corrections"}), line
     held.passes(days=5)
@@ -522,7 +522,7 @@ def test_the_minutes_name_the_organisation_of_somebody_who_has_only_an_address(m
 
 def test_a_new_draft_still_hides_somebodys_former_name_from_the_public(held: HeldMeeting) -> None:
     held.office.member("Fay Byrne")
-    held.says("chair", "decide 1 “We thank Fay Byrne.”")
+    held.does("chair", "decide 1 “We thank Fay Byrne.”")
     held.says("clerk", "note 1 draft")
     assert "Fay Okoro" in held.office.does("Fay Byrne", "name Fay Okoro")
 

@@ -187,6 +187,8 @@ def test_the_migration_finds_the_facts_of_minutes_that_go_round(minuted: HeldMee
         connection.exec_driver_sql("ALTER TABLE actions DROP COLUMN withdrawn_at")
         with Operations.context(MigrationContext.configure(connection)):
             runpy.run_path(str(migration))["upgrade"]()
+        # A later migration adds this column.
+        connection.exec_driver_sql("ALTER TABLE minuted_facts ADD is_rejected INTEGER NOT NULL DEFAULT 0")
 
     minuted.office.do(upgrade)
 

@@ -36,7 +36,7 @@ def read_again(held: HeldMeeting, language: str) -> str:
 
 @pytest.fixture
 def translated(minuted: HeldMeeting) -> HeldMeeting:
-    minuted.says("clerk", "decide 1 “Buy three forklifts”")
+    minuted.does("clerk", "decide 1 “Buy three forklifts”")
     assert "This is version" in encode_reply(submit(minuted, "\n".join(FRENCH), "fr", translation="yes"))
     return minuted
 
@@ -122,7 +122,7 @@ def test_an_emptied_box_withdraws_nothing(minuted: HeldMeeting) -> None:
 
 
 def test_a_decision_that_is_changed_during_the_round_needs_no_second_round(held: HeldMeeting) -> None:
-    held.says("clerk", "decide 1 “Buy three forklifts”")
+    held.does("clerk", "decide 1 “Buy three forklifts”")
     held.circulate()
     send(held, as_form(submit(held, f"{ENGLISH[0]}\n1.2. Buy two forklifts").view))
     question = held.office.chats("clerk", "withdraw-decision 1.1")

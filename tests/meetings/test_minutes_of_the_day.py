@@ -107,7 +107,7 @@ def test_visitors_read_the_organisation_of_that_day(office: Office, *, is_ended_
     held = HeldMeeting(office)
     fay = office.member("Fay Byrne")
     held.begins(held.first)
-    held.says("chair", "decide 1 “We thank Fay Byrne.”")
+    held.does("chair", "decide 1 “We thank Fay Byrne.”")
     if is_ended_by_hand:
         office.now += HOUR / 2
         office.confirms("clerk", "end-meeting 1")

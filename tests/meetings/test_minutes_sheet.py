@@ -24,7 +24,7 @@ def fuel(office: Office) -> HeldMeeting:
     held.office.open_motion("clerk", "plenary “Buy together?”")
     for name, choice in (("Alba", "yes"), ("Beni", "yes"), ("Cora", "no")):
         held.says(name, f"vote 1 {choice}")
-    held.says("chair", "decide 1 “We ring Paul on 555 0100.”")
+    held.does("chair", "decide 1 “We ring Paul on 555 0100.”")
     held.says("clerk", "action “Send the list” Beni 2026-12-01")
     held.passes(days=12)
     held.says("clerk", "note 1 draft")

@@ -72,7 +72,7 @@ def assert_unaffected(tx: Transaction) -> None:
 
 
 def test_rewording_other_texts_does_not_change_a_coalitions_minutes(held: HeldMeeting) -> None:
-    held.says("clerk", "decide 1 “Alba asks ana@x.test for prices.”")
+    held.does("clerk", "decide 1 “Alba asks ana@x.test for prices.”")
     held.circulate()
 
     held.office.do(assert_unaffected)

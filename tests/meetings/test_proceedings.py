@@ -42,9 +42,9 @@ def read(hall: HeldMeeting) -> Mapping[int | None, Proceedings]:
 
 
 def test_what_is_typed_in_a_chat_belongs_to_the_current_item(hall: HeldMeeting) -> None:
-    hall.says("chair", "decide “We begin late.”")
+    hall.does("chair", "decide “We begin late.”")
     fleet = begin(hall, "Fleet")
-    hall.says("chair", "decide “We sell the trucks.”")
+    hall.does("chair", "decide “We sell the trucks.”")
     hall.says("chair", "action “Find a buyer” ana in 5d")
     fuel = begin(hall, "Fuel")
     items = read(hall).keys()
@@ -223,7 +223,7 @@ def test_a_proposed_decision_stays_with_the_item_at_which_it_was_typed(hall: Hel
     proposal = hall.office.chats("clerk", "decide We buy two trucks")
     begin(hall, "Fuel")
 
-    hall.office.presses("clerk", proposal, "Record decision")
+    hall.office.presses("clerk", proposal, "Agreed")
 
     assert [entry.item_id for entry in hall.office.do(lambda tx: tx.decisions.of_meeting(1))] == [fleet]
 

@@ -399,7 +399,9 @@ def test_an_earlier_message_says_when_the_minutes_were_published(agreed: HeldMee
 
 
 def test_minutes_that_change_during_the_notice_go_round_again_and_get_a_new_one(agreed: HeldMeeting) -> None:
-    agreed.office.fills("clerk", "decide", {"meeting": "1", "text": "We meet in Nairobi."})
+    agreed.office.fills(
+        "clerk", "decide", {"meeting": "1", "text": "We meet in Nairobi.", "outcome": "agreed"}
+    )
     assert agreed.office.do(lambda tx: tx.decisions.of_meeting(1))
     agreed.passes(days=2)
     assert agreed.note().number is None
@@ -414,7 +416,9 @@ def test_minutes_that_change_during_the_notice_go_round_again_and_get_a_new_one(
 
 
 def test_the_notice_is_taken_back_at_once_if_a_decision_is_added(agreed: HeldMeeting) -> None:
-    agreed.office.fills("clerk", "decide", {"meeting": "1", "text": "We meet in Nairobi."})
+    agreed.office.fills(
+        "clerk", "decide", {"meeting": "1", "text": "We meet in Nairobi.", "outcome": "agreed"}
+    )
 
     agreed.passes(minutes=1)
 

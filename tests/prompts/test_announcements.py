@@ -16,7 +16,7 @@ pytestmark = pytest.mark.slow
 
 def test_everybody_gets_their_messages_once_at_the_right_hour_across_a_clock_change(coming: Coming) -> None:
     coming.until(BEGINS + HOUR)
-    coming.says("clerk", "decide “The next meeting is in Nairobi”")
+    coming.does("clerk", "decide “The next meeting is in Nairobi”")
     coming.until(BEGINS + 9 * DAY)
 
     closed = BEGINS - 7 * DAY - HOUR

@@ -197,7 +197,7 @@ def test_somebody_who_never_came_gets_the_question_and_the_notice_and_nothing_el
 ) -> None:
     inviting.says("clerk", "delegate B Amina Yusuf")
     inviting.until(BEGINS + HOUR)
-    inviting.says("clerk", "decide “The next meeting is in Nairobi”")
+    inviting.does("clerk", "decide “The next meeting is in Nairobi”")
     inviting.until(BEGINS + 2 * DAY)
 
     invitation, *mails = inviting.mail.sent

@@ -10,7 +10,7 @@ pytestmark = pytest.mark.slow
 @pytest.fixture
 def decided(coming: Coming) -> Coming:
     coming.until(BEGINS + HOUR)
-    coming.says("clerk", "decide “We meet in Nairobi”")
+    coming.does("clerk", "decide “We meet in Nairobi”")
     coming.until(BEGINS + 2 * DAY)
     coming.says("clerk", "note 1 draft")
     return coming

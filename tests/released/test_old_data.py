@@ -10,6 +10,7 @@ from bot.prompts.kinds import KINDS_BY_NAME
 from tests.released.mailed import Mailed, words_of
 from tests.released.opening import DATABASE, MINUTES, Opened
 from tests.rigs.waiting import until
+from tests.scenarios.people import sure
 from tests.scenarios.town import CHANNEL, TEAM
 from tests.standins.teams import text_of
 
@@ -65,6 +66,22 @@ def test_a_published_note_has_the_hash_it_had(upgraded: Opened, version: Path) -
     assert known in reader.says("note 1")
     content = reader.opens(f"{MINUTES}/content.json").html
     assert hashlib.sha256(content.encode()).hexdigest() == known
+
+
+def test_a_decision_keeps_its_outcome_also_after_its_text_is_corrected(
+    community: Opened, version: Path
+) -> None:
+    """The story has a show of hands only in the later versions."""
+    sol = community.people["Sol"]
+
+    assert "Rejected: The next meeting" not in sol.says("decisions 1")
+    agreed = sure(sol, sol.says("decide 1.1 “We meet on High Isle.”"))
+    assert "We meet on High Isle." in agreed
+    assert "Decided at the meeting without a vote." in agreed
+    if "The bells ring at night." in (version / "facts.txt").read_text("utf-8"):
+        assert "Rejected: The bells ring at night." in sol.says("decisions 2")
+        assert "Rejected: The bells ring." in sure(sol, sol.says("decide 2.2 “The bells ring.”"))
+    assert json.loads((version / "scene.json").read_text("utf-8"))["note"] in sol.says("note 1")
 
 
 def test_a_search_finds_published_minutes(upgraded: Opened) -> None:

@@ -27,8 +27,8 @@ def test_an_item_goes_from_its_proposal_to_the_action_that_comes_of_it(stage: To
     assert f"1. {title}" in clerk.says(f"item {item} order 1")
 
     assert f"Notes for the minutes: {title} Costs differ." in clerk.says("discussion 1 “Costs differ.”")
-    decided = clerk.says(f"decide {meeting} “{person.name} shares a list.”")
-    assert "Not endorsed" in decided
+    clerk.says(f"decide {meeting} “{person.name} shares a list.”")
+    assert "Not endorsed" in clerk.presses("Agreed")
     assert "Action item assigned" in clerk.says(f"action “Share the list” {person.mail} in 5d")
 
     assert "Share the list" in told(person, "Your action item")

@@ -107,6 +107,7 @@ def hold_meeting(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPers
     diary.waits(MEETING + HOUR)
     stage.opens("GLM", "Meet once a year in the field?", closes="in 3d")
     clerk.says("decide “The next meeting is in Nairobi.”")
+    clerk.presses("Agreed")
     diary.note()
     for person in (slack, teams):
         assert counted(person.presses("Yes", "once a year"))

@@ -291,7 +291,7 @@ def convert_room_decision(reader: ApiReader, entry: Entry) -> schemas.Decision |
         text=dict.fromkeys(reader.tx.community.languages, entry.text),
         worth=schemas.Worth.SHARED,
         notice=reader.translate_notice(schemas.Worth.SHARED),
-        outcome=entry.count.result.value if entry.count else None,
+        outcome=entry.result.value if entry.result else None,
         hands=_convert_hands(entry.count) if entry.count else None,
         headcount=_convert_headcount(entry.headcount) if entry.headcount else None,
         group=None,

@@ -192,7 +192,7 @@ class Decision(Weighed):
     id: str = Field(description="`vote-12`, or `room-34`.")
     decided_at: Instant
     text: Texts
-    outcome: str | None = Field(description="The outcome of a vote or a show of hands; see `Result`.")
+    outcome: str | None = Field(description="See `Result`. Null if the room agreed without counting hands.")
     hands: Hands | None = Field(description="Null unless hands were counted in the room.")
     headcount: Headcount | None = Field(description="Null for a vote, or if attendance was not taken.")
     group: str | None = Field(description="The `id` of a group.")

@@ -62,7 +62,7 @@ def list_decision_rows(tx: Transaction, meeting: Meeting, visit: Visit) -> list[
 
 
 def _describe_decision(decision: Entry, visit: Visit) -> DecisionRow:
-    if decision.count or decision.lacks_quorum:  # `count` has the hands, if they were counted
+    if decision.result or decision.lacks_quorum:
         return describe_decision_result(decision, visit.l10n), (decision.text,), 0
     return visit.l10n.say("Decided in the room, without a vote"), (decision.text,), 0
 

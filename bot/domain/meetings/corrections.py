@@ -56,6 +56,8 @@ class MinutedFact:
     detail: str = ""
     member_id: int | None = None
     due_at: datetime | None = None
+    is_rejected: bool = False
+    """Whether it is a proposal that was rejected without a show of hands."""
 
 
 class CorrectionKind(StrEnum):

@@ -10,6 +10,7 @@ from enum import StrEnum
 
 from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.meetings.hands import HandCount, Headcount
+from bot.domain.votes.votes import Result
 
 
 class EntryKind(StrEnum):
@@ -45,6 +46,8 @@ class Entry:
 
     None if attendance was not taken, and for decisions up to release 0.3.0.
     """
+    is_rejected: bool = False
+    """Whether the proposal was rejected without a show of hands."""
 
     def is_markdown(self, version: int) -> bool:
         return self.markdown_from is not None and version >= self.markdown_from
@@ -64,6 +67,13 @@ class Entry:
     def is_withdrawn(self) -> bool:
         """Whether it is a withdrawn decision, which is stored with an empty text."""
         return self.is_decision and not self.text
+
+    @property
+    def result(self) -> Result | None:
+        """The result of the show of hands or of a rejection. None if the room agreed without counting."""
+        if self.count:
+            return self.count.result
+        return Result.NOT_PASSED if self.is_rejected else None
 
     @property
     def lacks_quorum(self) -> bool:

@@ -139,20 +139,24 @@ def _restore_apology(ctx: Context, meeting_id: int, difference: Difference) -> N
 
 
 def _restore_entry(ctx: Context, entry_id: int, sent_fact: MinutedFact | None) -> None:
-    """Restores a decision or discussion note. One that the sent minutes did not have gets an empty text."""
+    """Restores a decision or discussion note.
+
+    One that the sent minutes did not have gets an empty text. It keeps its outcome, because a correction can
+    bring it back.
+    """
     entry = expect(ctx.tx.decisions.get_by_id(entry_id))
-    text = ""
-    hand_count = None
-    if sent_fact:
-        text = sent_fact.text or ""
-        # `detail` is one of three things: `PLAIN_TEXT_DETAIL` if the text is not Markdown, a show of hands as
-        # JSON, or empty.
-        was_plain_text = sent_fact.detail == PLAIN_TEXT_DETAIL
-        if was_plain_text and not entry.is_decision:
-            text = escape_plain_text(text)  # a corrected discussion note is always Markdown
-        if sent_fact.detail and not was_plain_text:
-            hand_count = HandCount.from_json(sent_fact.detail)
-    correct_entry(ctx.tx, entry, text, hand_count, ctx.member.id)
+    if sent_fact is None:
+        correct_entry(ctx.tx, replace(entry, text=""), ctx.member.id)
+        return
+    text = sent_fact.text or ""
+    # `detail` is one of three things: `PLAIN_TEXT_DETAIL` if the text is not Markdown, a show of hands as
+    # JSON, or empty.
+    was_plain_text = sent_fact.detail == PLAIN_TEXT_DETAIL
+    if was_plain_text and not entry.is_decision:
+        text = escape_plain_text(text)  # a corrected discussion note is always Markdown
+    count = HandCount.from_json(sent_fact.detail) if sent_fact.detail and not was_plain_text else None
+    restored = replace(entry, text=text, count=count, is_rejected=sent_fact.is_rejected)
+    correct_entry(ctx.tx, restored, ctx.member.id)
 
 
 def _restore_text(ctx: Context, meeting_id: int, fact_key: str, sent_fact: MinutedFact | None) -> None:

@@ -22,7 +22,8 @@ from bot.domain.text_limits import check_text
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.meetings.chairing import offer_cancelling_motions
 from bot.meetings.commands import actions, decisions
-from bot.meetings.hands import HAND_COUNT_PARAMS, adapt_decision_form, render_meeting_quorum
+from bot.meetings.hands import adapt_decision_form, render_meeting_quorum
+from bot.meetings.outcomes import OUTCOME_PARAMS
 from bot.minutes.cards.item_names import name_item
 from bot.minutes.item_notes import save_item_notes
 from bot.requests import Reply
@@ -114,7 +115,7 @@ def _build_decision_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     summary="Record a decision",
     example="item-decision 1 The next meeting is in Nairobi.",
-    params=(ITEM_PARAM, decisions.PROPOSAL_PARAM, *HAND_COUNT_PARAMS),
+    params=(ITEM_PARAM, decisions.PROPOSAL_PARAM, *OUTCOME_PARAMS),
     submit="Record decision",
     form=_build_decision_form,
     requires=find_item,

@@ -1,7 +1,8 @@
 """Describes the outcome of a decision that was taken at a meeting, for the minutes, pages and messages.
 
 Such a decision is recorded without a formal vote. It can have a `count`, the result of a show of hands, and a
-`headcount`, the number of voters who were present. Without a `count`, the room simply agreed.
+`headcount`, the number of voters who were present. Without a `count`, the person who recorded it has
+chosen whether the room agreed or rejected it.
 
 There are two minimums: `headcount.quorum` is how many had to be present, and `count.needed` is how many had
 to take part in the show of hands. Each is 0 if there is none.
@@ -23,14 +24,14 @@ _OUTCOME_LABELS = {
 
 def format_decision_outcome(decision: Entry, l10n: Localizer) -> str:
     """Returns a label such as “Rejected”, or "" if the room simply agreed and the text needs none."""
-    if decision.count:
-        return l10n.words(_OUTCOME_LABELS[decision.count.result])
+    if decision.result:
+        return l10n.words(_OUTCOME_LABELS[decision.result])
     return l10n.words("Agreed without a quorum") if decision.lacks_quorum else ""
 
 
 def build_decision_badge(decision: Entry, l10n: Localizer) -> tuple[str, str]:
     """Returns the label and the tone (the style) of a decision's badge on a web page."""
-    is_carried = decision.count.result is Result.PASSED if decision.count else not decision.lacks_quorum
+    is_carried = decision.result is Result.PASSED if decision.result else not decision.lacks_quorum
     label = format_decision_outcome(decision, l10n) or l10n.words("Decided")
     tone = "good" if is_carried else ""
     return label, tone

@@ -138,8 +138,8 @@ def test_people_who_have_only_a_browser_read_short_answers_in_the_chat(demo: Web
 @pytest.mark.parametrize(
     ("program", "filled"),
     [
-        ("slack", {"meeting": "1", "text": "Meet in May"}),
-        ("teams", {"input.meeting": "1", "input.text": "Meet in May"}),
+        ("slack", {"meeting": "1", "text": "Meet in May", "outcome": "agreed"}),
+        ("teams", {"input.meeting": "1", "input.text": "Meet in May", "input.outcome": "agreed"}),
     ],
 )
 def test_a_form_that_is_sent_twice_in_the_chat_is_carried_out_once(

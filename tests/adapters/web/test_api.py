@@ -387,3 +387,20 @@ def test_a_decision_of_the_room_has_its_hands_and_its_outcome(site: Website) -> 
     assert (decision["outcome"], decision["worth"]) == ("not-passed", "shared-not-endorsed")
     assert decision["hands"] == {"yes": 4, "no": 9, "abstained": 2, "needs_two_thirds": False, "quorum": 8}
     assert decision["headcount"] == {"present": 15, "quorum": 13, "recorded_later": False}
+
+
+@pytest.mark.parametrize(("is_rejected", "outcome"), [(True, "not-passed"), (False, None)])
+def test_a_decision_without_hands_has_an_outcome_only_if_it_was_rejected(
+    site: Website, is_rejected: bool, outcome: str | None
+) -> None:
+    site.run(prepare_site)
+
+    def record(tx: Transaction) -> int:
+        (clerk,) = tx.people.find_by_name(SECRETARY)
+        return add_decision(
+            tx, tx.meetings.all()[0].id, "We go on tour.", clerk.id, is_rejected=is_rejected
+        ).id
+
+    decision = json.loads(get(site, f"decisions/room-{site.run(record)}").body)
+
+    assert (decision["outcome"], decision["hands"]) == (outcome, None)

@@ -126,7 +126,9 @@ def test_a_title_shows_its_item_for_notes_and_leaves_the_room_where_it_is(
     assert f"2. {SECOND} This is not the current agenda item. Now: {FIRST}" in shown.text
     assert "Ask the room" not in shown.text
 
-    shown = chair.fills(write(chair, shown, "Ahead.", "Record a decision"), "text", text="We wait.")
+    shown = chair.fills(
+        write(chair, shown, "Ahead.", "Record a decision"), "text", text="We wait.", outcome="agreed"
+    )
 
     assert (read_area(shown), "Decided We wait." in shown.text) == ("Ahead.", True)
     assert read_area(chair.press(shown, "Back to meeting")) == "First."
@@ -142,7 +144,7 @@ def test_notes_and_decisions_stay_with_their_item_when_somebody_else_goes_on(
     chair.press(chair.get(PAGE), NEXT)
 
     form = write(clerk, page, "Late.", "Record a decision")
-    second = clerk.fills(form, "text", text="We write a letter.")
+    second = clerk.fills(form, "text", text="We write a letter.", outcome="agreed")
 
     assert "Decision recorded" in second.text
     assert (read_area(second), "We write a letter." in second.text) == ("", False)
@@ -357,3 +359,20 @@ def test_the_pages_show_that_counted_hands_have_rejected_a_proposal(hall: Websit
     for path in ("/decisions", "/decisions?q=crane"):
         assert "Rejected: We buy a crane" in member.get(path).text.replace(" :", ":")
     assert "Rejected We buy a crane." in hall.member(SECRETARY).get(f"/notes/{NUMBER}").text
+
+
+def test_the_desk_asks_for_a_missing_outcome_and_the_pages_show_it(hall: Website, chair: Browser) -> None:
+    form = chair.press(chair.get(PAGE), "Record a decision")
+    question = chair.fills(form, "text", text="We buy a crane.")
+    assert "What did the meeting decide? We buy a crane." in question.text
+    assert (
+        chair.press(question, "Count hands").form("field-text").fields["field-text"].strip()
+        == "We buy a crane."
+    )
+
+    chair.press(question, "Rejected")
+
+    assert "Rejected We buy a crane." in chair.get(PAGE).text
+    member = hall.member("Omar Haddad")
+    assert "Rejected We buy a crane." in member.get(PAGE).text
+    assert "Rejected: We buy a crane" in member.get("/decisions").text.replace(" :", ":")

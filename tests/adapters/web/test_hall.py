@@ -54,7 +54,8 @@ def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: We
 
 
 def test_what_the_meeting_decides_stands_on_its_page_now_and_afterwards(hall: Website) -> None:
-    hall.member("Helena Brandt").says(f"decide {NUMBER} “The next meeting is in Nairobi.”")
+    chair = hall.member("Helena Brandt")
+    chair.press(chair.says(f"decide {NUMBER} “The next meeting is in Nairobi.”"), "Agreed")
     ana = hall.member("Ana Reyes")
     assert "The next meeting is in Nairobi." in ana.get(PAGE).text
 

@@ -144,7 +144,7 @@ def hold_meeting(office: Week, sol: Secretary, people: list[WebPerson]) -> None:
     sol.page.fill("#notes", NOTES)
     sol.press("Record a decision")
     sol.page.locator("main [name^=field-]:visible").first.fill(DECISION)
-    sol.press("Record decision", "Assign action item")
+    sol.press("Record decision", "Agreed", "Assign action item")
     give_action(sol)
     sol.press("Ask the room")
     sol.write(question=HANDS)

@@ -298,7 +298,7 @@ def test_a_draft_follows_the_facts_and_is_edited_in_place(site: Website) -> None
     noted(site)
     ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
     site.run(lambda tx: tx.agenda.propose(int(number), "Fuel", ItemKind.DISCUSSION, 1))
-    ingrid.says(f"decide {number} “We meet in Nairobi.”")
+    ingrid.press(ingrid.says(f"decide {number} “We meet in Nairobi.”"), "Agreed")
 
     page = ingrid.get(address(site))
     assert "We meet in Nairobi. Agreed in the room" in page.text
@@ -316,7 +316,7 @@ def test_a_draft_follows_the_facts_and_is_edited_in_place(site: Website) -> None
 def test_a_form_begins_with_the_present_text_and_never_brings_an_outdated_one_back(site: Website) -> None:
     noted(site)
     ingrid, number = site.member("Ingrid Solberg"), address(site).rpartition("/")[2]
-    ingrid.says(f"decide {number} “We meet in Nairobi.”")
+    ingrid.press(ingrid.says(f"decide {number} “We meet in Nairobi.”"), "Agreed")
     form = ingrid.says(f"correct {number}").form("field-text-decisions")
     assert "We meet in Nairobi." in form.fields["field-text-decisions"]
     ingrid.says(f"decide {number}.1 “We meet in Dakar.”")

@@ -42,7 +42,7 @@ def test_buttons_lead_from_planning_a_meeting_to_its_published_minutes(site: Web
 
     secretary = wait(site, hours=120, minutes=5)
     press("Next item")
-    fill(secretary, press("Record a decision"), text="We meet again in May.")
+    fill(secretary, press("Record a decision"), text="We meet again in May.", outcome="agreed")
     secretary.press(press("Meet in Nairobi?"), "Start this item")
     press("Open voting")
     (vote,) = site.run(lambda tx: tx.votes.of_meeting(meeting.id))
