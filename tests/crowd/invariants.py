@@ -296,6 +296,19 @@ def a_fact_is_the_same_everywhere(judge: Judge) -> Found:
 
 
 @invariant(8, ON_ACT)
+def a_decision_without_hands_has_the_outcome_that_somebody_chose(_: Judge, act: Act) -> Found:
+    """Discarding corrections sends no text, and brings back an outcome that was chosen earlier."""
+    sent = [one.request.args.by_name for one in act.exchanges]
+    for change in (one for one in act.facts if one.table == "minutes" and one.new.get("kind") == "decision"):
+        old, new = change.old, change.new
+        is_edited = any("text" in values for values in sent)
+        is_new = not old or (is_edited and (old["hands"] or old["is_rejected"] != new["is_rejected"]))
+        outcome = "rejected" if new["is_rejected"] else "agreed"
+        if is_new and not new["hands"] and all(values.get("outcome") != outcome for values in sent):
+            yield f"outcome not chosen: {act.command}", f"Stored as {outcome}: {new['text']}"
+
+
+@invariant(8, ON_ACT)
 def only_those_who_are_shown_as_voters_vote(judge: Judge, act: Act) -> Found:
     for ballot in (one.new for one in act.facts if one.table == "ballots" and one.new.get("identity_id")):
         roles = witnesses.list_roles(judge.world, ballot["vote_id"], ballot["member_id"])

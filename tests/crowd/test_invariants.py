@@ -17,6 +17,7 @@ from bot.domain.refusal import NotAllowed, Refusal
 from bot.elections.cards.seats import SeatVacated
 from bot.elections.commands import elections
 from bot.meetings import calendar
+from bot.meetings.commands import decisions
 from bot.minutes import drafts, versions
 from bot.notifications import notification, reach
 from bot.people.cards.leaving import ActionOwnerLeft, PersonLeft
@@ -277,6 +278,17 @@ def list_calls_late(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(Calls, "get", delay)
 
 
+def record_decision(lead: Sitting) -> None:
+    secretary = Sitting(lead.crowd, lead.crowd.people[0], lead.dice)
+    shown = secretary.type("decide 1 We buy a kiln, 2 for, 3 against")
+    if shown.is_question:
+        assert secretary.take(shown, shown.screen.offers[1]).facts
+
+
+def assume_agreement(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(decisions, "read_is_rejected", lambda *_: False)
+
+
 def show_no_hours(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(meeting_page, "_format_period", lambda *_: "soon")
 
@@ -355,6 +367,7 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (8, plan_call, list_calls_late),
     (8, plan_call, show_no_hours),
     (8, hold_vote, show_no_turnout),
+    (8, record_decision, assume_agreement),
     (8, vote_as_guest, bar_nobody),
     (9, leave_vote_open, plan_no_prompt),
     (9, wait_for_meeting, remind_late),
