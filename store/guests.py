@@ -19,9 +19,13 @@ from store.statements.subject import Subject, cached_read
 
 
 class Guests(Subject):
-    def add(self, meeting_id: int, name: str, presence: Presence | None = None) -> Guest:
+    def add(
+        self, meeting_id: int, name: str, presence: Presence | None = None, *, may_be_namesake: bool = False
+    ) -> Guest:
         return _read_guest(
-            self._sql.insert_returning(guests, meeting_id=meeting_id, name=name, presence=presence)
+            self._sql.insert_returning(
+                guests, meeting_id=meeting_id, name=name, presence=presence, may_be_namesake=may_be_namesake
+            )
         )
 
     def set_presence(self, guest_id: int, presence: Presence | None) -> None:

@@ -10,6 +10,11 @@ _NAME = re.compile(r"(?:\([^()\n]*\)|[^,;\n])+")
 _STRIPPED_CHARACTERS = ' "“”«»•-'
 
 
+def has_separating_comma(text: str) -> bool:
+    """Whether a text has a comma outside brackets."""
+    return "," in _NAME.sub("", text)
+
+
 def split_names(text: str) -> list[str]:
     """Splits a text at commas, semicolons and line breaks. A comma in brackets is part of the name.
 

@@ -12,10 +12,11 @@ own (`is_person`, `person_id`).
 today's. A person's "home" is the organisation that they had on that day.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
 from bot.domain.meetings.attendance import Presence, find_presences
+from bot.domain.meetings.guests import collect_name_keys
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.organisations import Organisation
 from bot.domain.spelling import fold_text
@@ -66,20 +67,18 @@ def list_participants(tx: Transaction, meeting: Meeting) -> list[Participant]:
     people = list(_list_people(tx, meeting, organisation_presences))
     rows = [*people, *_list_unnamed_organisations(tx, meeting, organisation_presences, people)]
     rows.sort(key=lambda row: (fold_text(row.organisation), fold_text(row.name)))
-    guests = [
+    guests = [guest for guest in tx.guests.of_meeting(meeting.id) if guest.name or guest.has_come]
+    if not guests:
+        return rows
+    came_as_guest = {guest.name_key for guest in guests if guest.has_come}
+    rows = [row for row in rows if row.has_come or came_as_guest.isdisjoint(collect_name_keys([row.name]))]
+    member_keys = collect_name_keys(row.name for row in rows)
+    guest_rows = [
         Participant(guest.name, presence=guest.presence, guest_id=guest.id)
-        for guest in tx.guests.of_meeting(meeting.id)
-        if guest.name or guest.has_come
+        for guest in guests
+        if guest.name_key not in member_keys
     ]
-    came_as_guest = _fold_names(row for row in guests if row.has_come)
-    rows = [row for row in rows if row.has_come or fold_text(row.name) not in came_as_guest]
-    member_names = _fold_names(rows)
-    guests = [row for row in guests if fold_text(row.name) not in member_names]
-    return rows + sorted(guests, key=lambda row: (not row.name, fold_text(row.name)))
-
-
-def _fold_names(rows: Iterable[Participant]) -> set[str]:
-    return {fold_text(row.name) for row in rows if row.name}
+    return rows + sorted(guest_rows, key=lambda row: (not row.name, fold_text(row.name)))
 
 
 def _list_people(

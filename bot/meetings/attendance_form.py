@@ -18,7 +18,7 @@ from dataclasses import dataclass, replace
 from bot.commands.context import Context
 from bot.commands.forms import format_submit_label
 from bot.domain.meetings.attendance import Presence
-from bot.domain.meetings.guests import Guest
+from bot.domain.meetings.guests import Guest, collect_name_keys
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.refusal import Refusal
@@ -199,11 +199,9 @@ class AttendanceForm:
         guests = [guest for guest in tx.guests.of_meeting(self.meeting.id) if guest.name]
         if part_index != 0 or not guests:
             return []
-        member_names = {fold_text(member.name) for member in tx.people.list_all_confirmed()}
+        member_keys = collect_name_keys(member.name for member in tx.people.list_all_confirmed())
         present_ids = {row.guest_id for row in list_participants(tx, self.meeting) if row.has_come}
-        return [
-            guest for guest in guests if guest.id in present_ids or fold_text(guest.name) not in member_names
-        ]
+        return [guest for guest in guests if guest.id in present_ids or guest.name_key not in member_keys]
 
     def _build_shortcut_buttons(
         self, part_index: int, present: Sequence[Entry], *, has_unticked_awaited: bool

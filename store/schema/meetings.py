@@ -116,9 +116,13 @@ guests = table(
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
     text_column("name"),
     Column("presence", EnumText(Presence)),
+    Column("may_be_namesake", Flag, nullable=False, server_default="1"),
     never_reuse_ids=True,
 )
-"""The guests of meetings. `name` is empty once it is erased. `presence` is NULL while a guest is expected."""
+"""The guests of meetings. `name` is empty once it is erased. `presence` is NULL while a guest is expected.
+
+`may_be_namesake` is false if no member or other guest had the same name when the guest was added.
+"""
 
 backgrounds = table(
     "backgrounds",

@@ -29,7 +29,7 @@ def publish(held: HeldMeeting) -> None:
 
 def test_several_guests_are_added_at_once_and_only_once(office: Office, meeting: Meeting) -> None:
     office.member("Sue", "secretary")
-    names = "- Jane Doe (Bank, Cork)\n\nOmar  Said, *Li* Na; omar said"
+    names = "- Jane Doe (Bank, Cork)\n\nOmar  Said\n*Li* Na; omar said"
 
     for _ in range(2):
         assert "3 guests" in office.fills("Sue", "add-guests", {"meeting": "1", "names": names})
@@ -76,7 +76,7 @@ def test_guests_do_not_count_and_the_minutes_list_only_those_who_came(tmp_path: 
 
 def test_the_public_edition_counts_guests_and_hides_a_typed_name(minuted: HeldMeeting) -> None:
     minuted.says("clerk", "discussion 1 “Jane Doe explained the loan.”")
-    minuted.says("clerk", "add-guests 1 Jane Doe (City Bank), Omar Said")
+    minuted.does("clerk", "add-guests 1 Jane Doe (City Bank), Omar Said")
 
     public = read(minuted.edition(Edition.PUBLIC))
 
@@ -87,7 +87,7 @@ def test_the_public_edition_counts_guests_and_hides_a_typed_name(minuted: HeldMe
 
 
 def test_an_erased_name_leaves_published_minutes_with_their_hash(held: HeldMeeting) -> None:
-    held.says("clerk", "add-guests 1 Jane Doe, Omar Said")
+    held.does("clerk", "add-guests 1 Jane Doe, Omar Said")
     publish(held)
     published = held.note().latest.hash
     assert "Minutes" in held.says("Alba", "search Omar")

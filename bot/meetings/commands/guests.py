@@ -13,10 +13,12 @@ from bot.commands.forms import build_form
 from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.keys import Key
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.guests import MAX_GUESTS, Guest, read_guest_names
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.name_lists import split_names
+from bot.domain.name_lists import has_separating_comma, split_names
+from bot.domain.people.names import is_same_name, split_full_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
@@ -73,7 +75,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
             "names",
             Takes.TEXT,
             "Names",
-            hint="One per line or separated by commas. For example: Jane Doe (City Bank)",
+            hint="One per line. For example: Jane Doe (City Bank)",
         ),
         _PRESENCE_PARAM,
     ),
@@ -89,15 +91,22 @@ def add_guests(ctx: Context) -> Reply:
     meeting = require_uncancelled_meeting(ctx)
     names = read_guest_names(ctx.text("names"))
     presence = _read_presence(ctx, meeting)
-    _refuse_members(ctx, names)
+    member_names = [member.name for member in ctx.tx.people.list_all_confirmed()]
+    # These are the names as they were typed, before “Jane Doe, City Bank” has got its brackets.
+    _refuse_members(split_names(ctx.text("names")), member_names)
     guests_by_name = {fold_text(guest.name): guest for guest in _list_named_guests(ctx, meeting)}
     if len({*guests_by_name, *map(fold_text, names)}) > MAX_GUESTS:
         raise Refusal("A meeting can have at most {limit} guests.", limit=MAX_GUESTS)
+    known_names = set(map(split_full_name, (*member_names, *guests_by_name)))
     for name in names:
         if guest := guests_by_name.get(fold_text(name)):
             ctx.tx.guests.set_presence(guest.id, presence or guest.presence)
         else:
-            ctx.tx.guests.add(meeting.id, name, presence)
+            words = split_full_name(name)
+            ctx.tx.guests.add(meeting.id, name, presence, may_be_namesake=words in known_names)
+            known_names.add(words)
+    if has_separating_comma(ctx.text("names")):
+        _confirm_names(ctx, names)
     ctx.log("guests-added", Key.MEETING.of(meeting.id), count=len(names))
     l10n = ctx.l10n
     title = l10n.count_words(
@@ -109,6 +118,19 @@ def add_guests(ctx: Context) -> Reply:
         attendance_line = l10n.text("Guests will be listed in the minutes once you mark them as present.")
     return show_changed_list(
         ctx, meeting, title, attendance_line, ctx.muted("Guests do not vote or count towards the quorum.")
+    )
+
+
+def _confirm_names(ctx: Context, names: Sequence[str]) -> None:
+    """Shows each guest on a line and asks, because a comma can begin another name or an employer."""
+    l10n = ctx.l10n
+    has_brackets = any(name.endswith(")") for name in names)
+    hint = ctx.muted("To add a guest’s employer, put it in brackets: Jane Doe (City Bank).")
+    ctx.confirm(
+        l10n.count_words("Add {count} guest?", "Add {count} guests?", len(names)),
+        l10n.prose("\n".join(f"- {escape_plain_text(name)}" for name in names)),
+        None if has_brackets else hint,
+        yes=l10n.words("Add guests"),
     )
 
 
@@ -125,11 +147,11 @@ def _read_presence(ctx: Context, meeting: Meeting) -> Presence | None:
     return None
 
 
-def _refuse_members(ctx: Context, names: Sequence[str]) -> None:
+def _refuse_members(names: Sequence[str], member_names: Sequence[str]) -> None:
     """Refuses the name of a member, who would be missing from the quorum if they were entered as a guest."""
-    member_names = {fold_text(member.name) for member in ctx.tx.people.list_all_confirmed()}
+    folded_names = set(map(fold_text, member_names))
     for name in names:
-        if fold_text(name) in member_names:
+        if fold_text(name) in folded_names:
             raise Refusal(
                 "{person} is a member and cannot be added as a guest. No guests were added.",
                 person=name,
@@ -215,12 +237,18 @@ def erase_guests(ctx: Context) -> Reply:
 
 
 def _find_guests(ctx: Context, meeting: Meeting) -> list[Guest]:
-    """Returns the guests that the argument “names” lists by name or as "#ID". Refuses an unknown one."""
+    """Returns the guests that the argument “names” lists by name or as "#ID". Refuses an unknown one.
+
+    The detail in brackets may be left out if only one guest has that name.
+    """
     named_guests = _list_named_guests(ctx, meeting)
     guests_by_key = {key: guest for guest in named_guests for key in (f"#{guest.id}", fold_text(guest.name))}
     guests = []
     for name in split_names(ctx.text("names")):
         guest = guests_by_key.get(name) or guests_by_key.get(fold_text(name))
+        if guest is None and "(" not in name:
+            matches = [candidate for candidate in named_guests if is_same_name(candidate.name, name)]
+            guest = matches[0] if len(matches) == 1 else None
         if guest is None:
             refusal = Refusal(
                 "No guest called “{words}” was found for {meeting}.", meeting=meeting, words=name

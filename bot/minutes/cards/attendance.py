@@ -14,11 +14,11 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.guests import collect_name_keys
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
 from bot.domain.meetings.places import Party
 from bot.domain.people.organisations import Organisation
-from bot.domain.spelling import fold_text
 from bot.facts.hall import find_minuted_presences
 from bot.facts.participants import list_participants
 from bot.facts.places import find_person_presences, read_parties
@@ -124,13 +124,14 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     presences = _group_by_presence(tx, meeting)
     participants = list_participants(tx, meeting)
     excused = [row for row in participants if row.is_excused]
-    guests = {row.guest_id: fold_text(row.name) for row in participants if row.guest_id and row.has_come}
+    guest_ids = {row.guest_id for row in participants if row.guest_id and row.has_come}
+    guest_keys = {guest.name_key for guest in tx.guests.of_meeting(meeting.id) if guest.id in guest_ids}
     excused_ids = {row.member_id for row in excused}
     organisations = [
         organisation
         for organisation in _list_organisations(tx, meeting, presences.keys(), excused_ids)
         # Somebody who came as a guest may have joined and signed up too.
-        if not (organisation.is_person and fold_text(organisation.name) in guests.values())
+        if not (organisation.is_person and guest_keys & collect_name_keys([organisation.name]))
     ]
     rows: list[tuple[Cell, ...]] = []
     for presence in _PRESENCE_LABELS:
@@ -145,7 +146,7 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
         for row in excused
     ]
     rows += [
-        (l10n.minutes.words("Guests"), "", (Person("", guest_id=guest_id),)) for guest_id in sorted(guests)
+        (l10n.minutes.words("Guests"), "", (Person("", guest_id=guest_id),)) for guest_id in sorted(guest_ids)
     ]
     if not rows:
         return []
