@@ -38,7 +38,7 @@ def tick(office: Office, form: Form, *labels: str) -> Form:
     return as_form(send(office, form, {QUESTION: ",".join(values[label] for label in labels)}).view)
 
 
-@pytest.mark.parametrize("heading", ["Status", "STATUT", "État", "Estado"])
+@pytest.mark.parametrize("heading", ["Membership status", "Status", "STATUT", "État", "Estado"])
 def test_resigned_and_deceased_people_do_not_become_voters(club: Club, heading: str) -> None:
     form = as_form(send(club, show(club, LIST.replace("Status", heading))).view)
 

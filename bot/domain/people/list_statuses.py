@@ -65,7 +65,7 @@ def find_status_column(
     counts once they have answered, because their answer may exclude that status.
     """
     answer = choices.get(STATUS_CHOICE, "")
-    headed = (column for column in columns if fold_heading(column.heading) in _STATUS_HEADINGS)
+    headed = (column for column in columns if _is_status_heading(column.heading))
     counted = {one: _count_statuses(one, verdicts) for one in headed if not (one.meaning or one.is_chosen)}
     # Sorting puts the columns with several statuses first.
     for column, statuses in sorted(counted.items(), key=lambda pair: len(pair[1]) <= 1):
@@ -73,6 +73,11 @@ def find_status_column(
             valid_keys = frozenset((ALL_STATUSES, *(status.key for status in statuses)))
             return StatusColumn(column, statuses, valid_keys.intersection(answer.split(",")))
     return None
+
+
+def _is_status_heading(heading: str) -> bool:
+    """Whether the heading has the word, alone or as in “Membership status”."""
+    return not _STATUS_HEADINGS.isdisjoint(fold_heading(heading).split())
 
 
 def _count_statuses(column: Column, verdicts: Sequence[RowVerdict]) -> tuple[Status, ...]:
