@@ -129,7 +129,7 @@ def plan_list_import(tx: Transaction, text: str, options: ListOptions) -> tuple[
     _check_columns(overrides, parsed_list.columns)
     _check_statuses(options, parsed_list.status_column)
     _check_lines(overrides, parsed_list)
-    plan = plan_import(tx, parsed_list, choices)
+    plan = plan_import(tx, parsed_list, load_localizers(), choices)
     _check_same_names(overrides, plan)
     if plan.open_questions and options.stops_at_doubts:
         raise OptionsRefused([*_describe_similar_names(plan), _SIMILAR_NAMES_REMEDY])

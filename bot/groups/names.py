@@ -9,11 +9,11 @@ from itertools import chain, count
 
 from bot.commands.context import Context
 from bot.domain.community import Names
-from bot.domain.groups.groups import Group
+from bot.domain.groups.groups import Group, GroupKind
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_length
-from bot.phrases import gettext_noop
+from bot.phrases import Localizers, gettext_noop
 from bot.ports import Transaction
 from bot.views import Line
 
@@ -73,8 +73,10 @@ def _normalise_name(name: str) -> str:
 
 
 @blame_parameter("name")
-def check_names(tx: Transaction, names: Names, renamed_group: Group | None = None) -> Names:
-    """Returns the names. Refuses a name that cannot be typed, is too long or belongs to another group.
+def check_names(
+    tx: Transaction, localizers: Localizers, names: Names, renamed_group: Group | None = None
+) -> Names:
+    """Returns the names. Refuses a name that cannot be typed, is too long or already means something else.
 
     `renamed_group` is the group that is being renamed, if any. The names that it already has are not checked.
     """
@@ -84,6 +86,9 @@ def check_names(tx: Transaction, names: Names, renamed_group: Group | None = Non
         if renamed_group and (language, name) in renamed_group.names:
             continue
         _check_name(name)
+        is_plenary = renamed_group is not None and renamed_group.kind is GroupKind.PLENARY
+        if _means_everybody(tx, localizers, name) and not is_plenary:
+            raise Refusal("The name “{name}” cannot be used because it means all members.", name=name)
         other = find_group_with_name(tx, name)
         if other and other != renamed_group:
             raise Refusal(
@@ -93,6 +98,12 @@ def check_names(tx: Transaction, names: Names, renamed_group: Group | None = Non
                 remedy="Give the group a unique name in every language.",
             ).offer("View group", "show", other.slug)
     return names
+
+
+def _means_everybody(tx: Transaction, localizers: Localizers, name: str) -> bool:
+    """Whether people type this name to address all members, as in “announce everybody: …”."""
+    translations = (localizers(code).names("audience", "everybody") for code in tx.community.languages)
+    return fold_text(name) in map(fold_text, chain(["everybody"], *translations))
 
 
 def _check_name(name: str) -> None:

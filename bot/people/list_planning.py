@@ -42,6 +42,7 @@ from bot.facts.people import find_account_owner
 from bot.groups.names import check_names
 from bot.people.list_differences import StoredOrganisations, compare_organisation, compare_person
 from bot.people.listed_people import PeopleIndex, matches_name
+from bot.phrases import Localizers
 from bot.ports import Transaction
 
 MAX_NEW_GROUPS = 300
@@ -50,9 +51,11 @@ _SKIPPED = phrase("skipped")
 _RANKS = {rank.value: rank for rank in Rank}
 
 
-def plan_import(tx: Transaction, parsed_list: ParsedList, choices: Choices) -> ImportPlan:
+def plan_import(
+    tx: Transaction, parsed_list: ParsedList, localizers: Localizers, choices: Choices
+) -> ImportPlan:
     """Returns what importing the list would add and skip. `choices` are the secretariat's answers so far."""
-    planner = _ImportPlanner(tx, dict(choices))
+    planner = _ImportPlanner(tx, localizers, dict(choices))
     for note in parsed_list.notes:
         for line in (note.line, *note.also):  # `also` has further lines with the same problem
             planner.add_note(line, note.what, note.remedy)
@@ -79,9 +82,10 @@ def index_organisations(tx: Transaction) -> dict[str, Organisation]:
 class _ImportPlanner:
     """Fills `plan` step by step: first the organisations, then the people with their roles."""
 
-    def __init__(self, tx: Transaction, choices: Mapping[str, str]) -> None:
+    def __init__(self, tx: Transaction, localizers: Localizers, choices: Mapping[str, str]) -> None:
         self.plan = ImportPlan()
         self._tx = tx
+        self._localizers = localizers
         self._choices = choices
         self._stored_organisations = index_organisations(tx)
         # The name of the organisation that each folded name on the list means.
@@ -483,7 +487,7 @@ class _ImportPlanner:
         if len(self.plan.new_groups) >= MAX_NEW_GROUPS:
             return phrase("the list has more than {limit} new groups", limit=MAX_NEW_GROUPS)
         try:
-            check_names(self._tx, ((self._tx.community.languages[0], name),))
+            check_names(self._tx, self._localizers, ((self._tx.community.languages[0], name),))
         except Refusal:
             return phrase("{word} is too long or is not a valid group name", word=quote_text(name))
         self.plan.new_groups[name] = None

@@ -30,7 +30,8 @@ def club(tmp_path: Path) -> Iterator[Club]:
 
 
 def plan(office: Office, text: str) -> ImportPlan:
-    return office.do(lambda tx: plan_import(tx, parse_import_list(tx, text, load_localizers()), ()))
+    localizers = load_localizers()
+    return office.do(lambda tx: plan_import(tx, parse_import_list(tx, text, localizers), localizers, ()))
 
 
 def list_noted(planned: ImportPlan) -> set[int]:

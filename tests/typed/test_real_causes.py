@@ -119,3 +119,8 @@ def test_everybody_means_all_members_even_if_a_group_has_that_name(team: Office)
 
     assert "all 3 members" in team.chats("Sam", "announce everybody: We meet at ten").title
     assert "Everybody" in team.chats("Sam", "announce procurement: We meet at ten").title
+
+
+@pytest.mark.parametrize("name", ["Everybody", "all", "All members", "Tout le monde"])
+def test_no_group_can_be_given_a_name_that_means_all_members(team: Office, name: str) -> None:
+    assert "it means all members" in team.says("Sam", f"propose “{name}”")

@@ -95,7 +95,7 @@ def propose_group(ctx: Context) -> Reply:
     ctx.authorise(Action.ADMINISTER if is_secretary else Action.PROPOSE_GROUP)
     kind = _read_kind(ctx)
     values = {**ctx.request.args.by_name, "name": ctx.text("name"), "purpose": ctx.text("purpose")}
-    names = check_names(ctx.tx, read_translated(ctx, "name", values))
+    names = check_names(ctx.tx, ctx.localizers, read_translated(ctx, "name", values))
     has_mandate = kind is GroupKind.WORKING
     if has_mandate and not all(ctx.text(param.name) for param in _REQUIRED_MANDATE_PARAMS):
         return Reply(open_form(ctx, ctx.raw_values))
