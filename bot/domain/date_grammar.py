@@ -15,6 +15,7 @@ The `Vocabulary` has the words of the locale files, in two forms. `words(name)` 
 - "moving": “by” and “later”
 - "earlier": “earlier” and “before”
 - "at": words before an hour, such as “at” and “after”
+- "beginning", "ending", "deadline" and "negating": words such as “from”, “until” and “no”
 
 `values[name]` maps phrases, as tuples of words, to numbers. `find_number(name, word)` looks up one word in
 it:
@@ -113,6 +114,14 @@ class DateParser:
     """Whether the duration shifts an event (“by 2 days”), and does not count from now (“in 2 days”)."""
     day_part: int | None = None
     """`_MORNING`, `_AFTERNOON` or `_NIGHT`, if the line names a part of the day."""
+    is_calendar_date: bool = False
+    """Whether the day is given by a month's name with a number, or by a date with its year."""
+    is_short_date: bool = False
+    """Whether the day is given by a word such as “tomorrow”, or by two numbers such as “14/9”."""
+    is_time_guessed: bool = False
+    """Whether a number without “at” was taken for the time: “Friday 11”, “May 10-12”, “1 May 1950”."""
+    is_qualified: bool = False
+    """Whether a skipped word says more about the date than that it is meant: “after”, “until”, “no”."""
     index: int = 0
     """The index of the current word."""
     words: tuple[Word, ...] = ()
@@ -135,6 +144,15 @@ class DateParser:
         if self.planned_day and self.times and not self._has_day:
             self.days = [self.planned_day]  # a time alone keeps the event's day
         return self._list_day_meanings() if self._has_day else self._list_time_meanings()
+
+    def names_day(self) -> bool:
+        """Whether the line names a day, even where nobody has asked for a date.
+
+        “14 May”, “14/9/2027” and “Friday 10:00” do. “Friday”, “14/9” and “10.00” may be something else.
+        """
+        if not self.list_dates() or self.duration or self.is_time_guessed or self.is_qualified:
+            return False
+        return self.is_calendar_date or bool(self.times and (self.weekdays or self.is_short_date))
 
     def _split_line(self) -> None:
         """Fills `words` and `texts`."""
@@ -302,9 +320,12 @@ class DateParser:
         if self.planned_day and text in self.vocabulary.words("earlier") and not self._is_filler(text):
             # `_is_earlier` finds this word again. It cannot follow a time without a duration: “3pm earlier”.
             return 0 if self.times and not self.duration else 1
-        if text in self.vocabulary.words("next") and self._peek_word(-1) in self.vocabulary.words("at"):
+        if text in self.vocabulary.words("next") and self._follows_at():
             is_last_word = self.index + 1 == len(self.texts)
             return 0 if is_last_word else 1  # “after next Friday”, but not “Friday after next”
+        is_article = text in self.vocabulary.words("rhythm small")  # “on”, « le »
+        if text in self.vocabulary.words("beginning", "ending", "deadline", "negating") and not is_article:
+            self.is_qualified = True
         fillers = self.vocabulary.values.get("around", {})
         return next((length for length in (3, 2, 1) if self._peek_phrase(length) in fillers), 0)
 
@@ -313,6 +334,7 @@ class DateParser:
         if iso := ISO_DATE.match(self.line, self.words[self.index].start):
             year, _, iso_month, day = iso.groups()
             self.days = [date(int(year), int(iso_month), int(day))]
+            self.is_calendar_date = True
             return 3
         next_number = self._peek_number(1)
         if (
@@ -344,17 +366,23 @@ class DateParser:
             return 0
         if len(self._peek_word(0)) == _COMPACT_TIME_DIGITS:  # 1700
             hour, minute = divmod(number, 100)
-            return self._read_time(hour, minute, consumed=1)
+            self._read_time(hour, minute, consumed=1)
+            self.is_time_guessed = not self._follows_at()
+            return 1
         numbered_days = [] if self.days or self.numbered_days else self._find_numbered_weekday(number)
         if number < 24:
             hours = (number + 12, number) if 0 < number <= _LAST_AMBIGUOUS_HOUR else (number,)
             self._set_times(*(timedelta(hours=hour) for hour in hours))
             self.numbered_days = numbered_days
+            self.is_time_guessed = not self._follows_at()
             return 1
         if numbered_days:  # in “Friday 25”, the number cannot be an hour
             self.days = numbered_days
             return 1
         return 0
+
+    def _follows_at(self) -> bool:
+        return self._peek_word(-1) in self.vocabulary.words("at")
 
     def _set_day_of_month(self, number: int) -> None:
         """Sets the next day with this number, as in “the 4th”.
@@ -416,7 +444,7 @@ class DateParser:
         is_separate = self._peek_separator(2) or self.vocabulary.find_number("units", self._peek_word(3))
         if minutes is not None and not is_separate:
             return self._read_hours_and_minutes(number, minutes, consumed=3)
-        is_time = self._has_day or self.has_zone or self._peek_word(-1) in self.vocabulary.words("at")
+        is_time = self._has_day or self.has_zone or self._follows_at()
         if not is_time:
             return 0
         if len(self._peek_word(0)) == _COMPACT_TIME_DIGITS:  # 1700 hrs
@@ -479,6 +507,7 @@ class DateParser:
         if self.times and not self.numbered_days and self.times != [*times]:
             raise ValueError(times)
         self.times = [*times]
+        self.is_time_guessed = False
         self.days = self.days or self.numbered_days
         self.numbered_days = []
 
@@ -533,6 +562,7 @@ class DateParser:
 
     def _set_days_ahead(self, count: int) -> None:
         self.days = [self.now.date() + timedelta(days=count)]
+        self.is_short_date = True
 
     def _set_weekday(self, weekday: int) -> None:
         """Sets the days that a weekday can mean.
@@ -561,6 +591,7 @@ class DateParser:
 
     def _read_written_date(self, day: int, month: int, consumed: int) -> int:
         """Reads a date whose month is written as a word, and its year if one follows."""
+        self.is_calendar_date = True
         # In “1 de mayo de 2027”, the month is the phrase “de mayo de”, which takes one more word.
         month_phrase = tuple(self._peek_word(offset) for offset in (consumed - 2, consumed - 1, consumed))
         if month_phrase in self.vocabulary.values.get("months", {}):
@@ -580,6 +611,9 @@ class DateParser:
             year += 2000
         orders = {(first, second), (second, first)}
         self.days = sorted(self._resolve_date(day, month, year or 0) for day, month in orders if month <= 12)
+        self.is_short_date = year is None
+        # “3.12.1” is more likely a version than a day in 2001.
+        self.is_calendar_date = year is not None and (len(self._peek_word(2)) == 4 or year >= self.now.year)
         return 3 if year is not None else 2
 
     def _resolve_date(self, day: int, month: int, year: int = 0) -> date:

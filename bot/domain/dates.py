@@ -126,6 +126,14 @@ def find_dates_and_remark(
     return _parse_with_remark(before_remark, remark, now, zone, vocabulary, zones_of, planned)
 
 
+def names_day(text: str, now: datetime, zone: str, vocabulary: Vocabulary) -> bool:
+    """Whether a text without a remark names a day by the rule of `DateParser.names_day`."""
+    line, zones = _split_zone(text, now, zone, vocabulary, zones_of=lambda _: ())
+    line = _convert_to_24_hours(line, vocabulary)
+    local_now = to_local(now, zone)
+    return DateParser(line, local_now, local_now, vocabulary, has_zone=bool(zones)).names_day()
+
+
 def _merge_repetitions(
     dates: tuple[str, ...], repetitions: Sequence[tuple[str, ...]], zone: str
 ) -> tuple[str, ...]:
