@@ -155,19 +155,10 @@ def _find_end_of_voting_phase(
     return ends_at if ends_at and is_open_long_enough(profile, opens_at, ends_at) else None
 
 
-def preview_draft(
-    ctx: Context,
-    vote: Vote,
-    profile: Profile,
-    alternatives: Sequence[Button] = (),
-    *,
-    prefers_alternative: bool = False,
-    notices: Sequence[Text] = (),
-) -> Reply:
+def preview_draft(ctx: Context, vote: Vote, profile: Profile, *, notices: Sequence[Text] = ()) -> Reply:
     """Returns the preview of a draft. A typed “yes” presses its highlighted button, usually *Open voting*.
 
-    `alternatives` are buttons for other ways to ask the question, such as a poll. They come first if
-    `prefers_alternative` is true. `notices` appear directly below the title.
+    `notices` appear directly below the title.
     """
     tx = ctx.tx
     l10n = ctx.l10n
@@ -177,9 +168,7 @@ def preview_draft(
     # The offer is the button *Open voting*, a text that says why there is no such button, or None.
     opening_offer = offer_opening(ctx, vote)
     open_button = opening_offer if isinstance(opening_offer, Button) else None
-    buttons = _list_main_buttons(
-        ctx, vote, open_button, alternatives, prefers_alternative=prefers_alternative
-    )
+    buttons = _list_main_buttons(ctx, vote, open_button)
     missing_people_note, add_people_button = _offer_missing_people(ctx, vote)
     if add_people_button:
         buttons = _put_first(add_people_button, buttons)
@@ -214,21 +203,10 @@ def preview_draft(
     return Reply(replace(card, asks=Asks(no=NEVER_MIND_BUTTON), is_step=True))
 
 
-def _list_main_buttons(
-    ctx: Context,
-    vote: Vote,
-    open_button: Button | None,
-    alternatives: Sequence[Button],
-    *,
-    prefers_alternative: bool,
-) -> list[Button]:
-    """Returns the draft's main buttons.
-
-    They open the vote or ask in another way, put the draft on the agenda, or change the draft.
-    """
+def _list_main_buttons(ctx: Context, vote: Vote, open_button: Button | None) -> list[Button]:
+    """Returns the buttons that open the vote, put the draft on the agenda, or change the draft."""
     open_buttons = [open_button] if open_button else []
-    asking_buttons = [*alternatives, *open_buttons] if prefers_alternative else [*open_buttons, *alternatives]
-    buttons = [*_add_agenda_button(ctx, vote, asking_buttons), *_offer_newer_version(ctx, vote)]
+    buttons = [*_add_agenda_button(ctx, vote, open_buttons), *_offer_newer_version(ctx, vote)]
     is_rerun = ctx.tx.vote_history.find_original_id(vote.id) is not None
     if not is_rerun:  # the text of a rerun is fixed
         buttons.append(ctx.button("Edit", "redraft", str(vote.id), form=True))

@@ -156,13 +156,13 @@ def _build_form_choices(
     `group_choices` are (slug, label) pairs. `profiles` are those of all these groups, and decide which fields
     the form has. `listed_profiles` are those that it lists by name.
     """
-    # Profiles for elections and for straw polls, which decide nothing, do not add fields to the form.
-    ordinary_profiles = [profile for profile in profiles if profile.election is None and not profile.straw]
+    # Profiles for elections do not add fields to the form.
+    ordinary_profiles = [profile for profile in profiles if profile.election is None]
     return draft_forms.VoteFormChoices(
         group_choices,
         [(profile.slug, choose_name(profile.names, l10n.language)) for profile in listed_profiles],
         has_options=any(map(takes_options, ordinary_profiles)),
-        has_secrecy=any(map(is_secret, ordinary_profiles)),
+        has_secrecy=any(is_secret(profile) and not profile.straw for profile in ordinary_profiles),
         has_two_thirds=tx.community.is_club,
         # The subjects are the versions of outputs and mandates that can be endorsed.
         subjects=list_endorsable(tx, l10n) if any(profile.endorses for profile in profiles) else None,

@@ -16,23 +16,26 @@ from bot.facts.groups import list_polled_ids
 from bot.notifications.reach import find_reach, render_reach
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
-from bot.views import Strong, Text
+from bot.views import Button, Strong, Text
 from bot.votes.cards.poll_options import name_options
 from bot.votes.cards.quick_polls import is_in_channel, render_poll
 from bot.votes.poll_notices import PollOpened, PollReminder
 from bot.votes.poll_rights import may_send_poll_privately
 
 
-def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
-    """Shows a poll to the people whom it asks. Private messages need the sender's confirmation first."""
+def post_poll(ctx: Context, poll: QuickPoll, alternative: Button | None = None) -> Reply:
+    """Shows a poll to the people whom it asks. Private messages need the sender's confirmation first.
+
+    `alternative` is a button for the preview of a group's poll, which asks the question in another way.
+    """
     group = None if poll.group_id is None else ctx.tx.groups.get(poll.group_id)
     channels = ctx.tx.conversations.list_followers(group.id) if group else ()
     if group is None:
         _preview_poll(ctx, poll, render_conversation_only_note(ctx))
     elif not may_send_poll_privately(ctx.tx, poll, ctx.member):
-        _preview_poll(ctx, poll, _render_no_messages_note(ctx, poll))
+        _preview_poll(ctx, poll, _render_no_messages_note(ctx, poll), alternative)
     else:
-        _send_poll(ctx, poll, group)
+        _send_poll(ctx, poll, group, alternative)
     schedule_poll_close(ctx, poll)
     channel_ids = [channel.id for channel in channels]
     for conversation_id in dict.fromkeys((*channel_ids, poll.conversation_id)):
@@ -63,7 +66,7 @@ def _render_no_messages_note(ctx: Context, poll: QuickPoll) -> Text:
     return ctx.muted("Members will only see the poll on the website. No one will be notified.")
 
 
-def _send_poll(ctx: Context, poll: QuickPoll, group: Group) -> None:
+def _send_poll(ctx: Context, poll: QuickPoll, group: Group, alternative: Button | None) -> None:
     """Previews a group's poll, and queues its private messages.
 
     The preview is prepared before the messages are queued. Otherwise Plenary would add a list of their
@@ -83,11 +86,11 @@ def _send_poll(ctx: Context, poll: QuickPoll, group: Group) -> None:
     audience_note = render_reach(reach, ctx.l10n, ctx.member.zone)
     sends_private_messages = bool(reach.arrival_times)
     if not sends_private_messages:
-        _preview_poll(ctx, poll, audience_note or _render_no_messages_note(ctx, poll))
+        _preview_poll(ctx, poll, audience_note or _render_no_messages_note(ctx, poll), alternative)
         return
     check_daily_limit(ctx)
     is_from_person = ctx.request.token is None  # not from a program with an API token
-    _preview_poll(ctx, poll, audience_note, must_ask=is_from_person)
+    _preview_poll(ctx, poll, audience_note, alternative, must_ask=is_from_person)
     key = Key.POLL.of(poll.id, "asked")
     PollOpened(poll.id).send(ctx.tx, member_ids - {poll.asker_id}, key=key, deadline=poll.closes_at)
 
@@ -123,7 +126,12 @@ def check_daily_limit(ctx: Context) -> None:
 
 
 def _preview_poll(
-    ctx: Context, poll: QuickPoll, audience_note: Text | None, *, must_ask: bool = False
+    ctx: Context,
+    poll: QuickPoll,
+    audience_note: Text | None,
+    alternative: Button | None = None,
+    *,
+    must_ask: bool = False,
 ) -> None:
     """Prepares the question that Plenary may ask before it posts a poll, with a preview of the poll.
 
@@ -145,5 +153,6 @@ def _preview_poll(
         ctx.muted("Allow anyone to add options") if poll.allows_additions else None,
         ctx.muted("Voting closes {at}.", at=poll.closes_at),
         audience_note,
+        alternative,
         yes=ctx.l10n.words("Post"),
     )

@@ -21,6 +21,7 @@ from bot.domain.typed_words import split_normalised
 from bot.domain.vocabulary import Vocabulary
 from bot.domain.votes.poll_lines import split_poll
 from bot.domain.votes.quick_polls import MAX_POLL_OPTIONS
+from bot.votes.date_options import read_dates
 
 _MAX_SHORT_OPTION_WORDS = 3
 """A poll with a longer option needs a preview, unless that option is a date."""
@@ -48,8 +49,8 @@ def split_question(ctx: Context, text: str) -> tuple[str, tuple[str, ...]]:
 def is_unmistakable(ctx: Context, text: str) -> bool:
     """Whether a text without quoted options is clear enough to be posted as a poll without a preview.
 
-    That is true of a yes-or-no question, of “A or B?”, and of a question with a list of short options. After
-    a yes-or-no question, these must be yes, no and perhaps maybe.
+    That is true of a yes-or-no question, of “A or B?”, and of a question with a list of short options that
+    has a clear end. After a yes-or-no question, these must be yes, no and perhaps maybe.
     """
     vocabulary = ctx.l10n.vocabulary
     question, question_mark, options_text = text.strip().partition("?")
@@ -61,7 +62,7 @@ def is_unmistakable(ctx: Context, text: str) -> bool:
         return is_yes_no
     if not options_text:
         return _is_a_or_b(ctx, question.strip("¿ "), options)
-    if not _is_short_list(ctx, options_text, options):
+    if not (_is_short_list(ctx, options_text, options) and _has_clear_end(ctx, options)):
         return False
     return not is_yes_no or _are_yes_and_no(ctx, options)
 
@@ -103,6 +104,22 @@ def _is_short_list(ctx: Context, options_text: str, options: Sequence[str]) -> b
     separator = rf"\s*(?:[,;|]|[,;]?\s+(?:{or_pattern})\s)\s*"
     is_plain = re.fullmatch(separator.join(map(re.escape, options)), options_text.strip(), re.IGNORECASE)
     return bool(is_plain) and all(_is_short(ctx, option) for option in options)
+
+
+def _has_clear_end(ctx: Context, options: Sequence[str]) -> bool:
+    """Whether the last option cannot be a setting or end with one: “pick 2”, “No every Monday”.
+
+    It must be one word. If all options are dates, it may instead begin with a digit, a weekday or a month.
+    """
+    last = options[-1]
+    if len(last.split()) == 1:
+        return True
+    dates = read_dates(ctx, options)
+    if dates.keys() != set(options) or dates[last].remark:
+        return False
+    first_word = split_normalised(last)[0]
+    numbers = (ctx.l10n.vocabulary.find_number(kind, first_word) for kind in ("weekdays", "months"))
+    return first_word.isdecimal() or any(number is not None for number in numbers)
 
 
 def _is_short(ctx: Context, option: str) -> bool:

@@ -166,10 +166,10 @@ def test_a_lead_asks_a_quick_poll_where_there_are_no_straw_polls(club: Club) -> 
     club.joins("Ana", Role.LEAD, group="woodwork")
     club.chats("Ana", "follow woodwork", "C1")
 
-    poll = club.chats("Ana", "poll Which saw? Band saw, Table saw", "C1")
+    poll = club.chats("Ana", "poll Which saw? Bandsaw, Jigsaw", "C1")
 
     assert poll.title == "Which saw?"
-    assert club.do(lambda tx: tx.quick_polls.get(1)).options == ("Band saw", "Table saw")
+    assert club.do(lambda tx: tx.quick_polls.get(1)).options == ("Bandsaw", "Jigsaw")
 
 
 def test_proposing_an_item_is_not_taken_for_proposing_a_group(club: Club) -> None:

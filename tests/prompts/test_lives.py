@@ -52,7 +52,7 @@ def test_the_news_of_the_alternates_vote_loses_its_ballot_once_the_delegate_vote
 def test_an_answer_to_a_poll_for_a_date_edits_no_other_request(with_ana: Prompted) -> None:
     with_ana.person("lea", "A", roles=(Role.LEAD,))
     with_ana.person("ben", "B", "delegate")
-    with_ana.does("lea", "poll Next call? 2026-09-17 15:00, 2026-09-18 10:00")
+    with_ana.does("lea", "poll training Next call? 2026-09-17 15:00, 2026-09-18 10:00")
     with_ana.later(hours=1)
 
     with_ana.does("ben", "answer 1 2")

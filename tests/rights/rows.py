@@ -381,11 +381,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "move": {"call": Row((str(world.calls["objected"]),), leads["training"])},
         "poll": {
             "of this chat": Row((), EVERYONE, {"question": "Tea?", "options": "Green\nBlack"}),
-            # The people of a group may ask each other, and its leads the organisations.
-            "training": Row(
-                ("training", "Tea?", "Green", "Black"), leads["training"] | {"person", "body-chair"}
-            ),
-            "procurement": Row(("procurement", "Tea?", "Green", "Black"), leads["procurement"]),
+            # The command itself refuses people outside the group, as `askgroup` does.
+            **{g: Row((g, "Tea?", "Green", "Black"), EVERYONE) for g in GROUPS},
         },
         "askgroup": {g: Row((g, "Tea?", "Green", "Black"), SEEING) for g in GROUPS},
         "putvote": {"-": Row(("Tea?",), EVERYONE)},

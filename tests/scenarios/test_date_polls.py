@@ -16,7 +16,7 @@ def test_the_options_of_a_leads_poll_in_the_groups_channel_are_times(stage: Town
     stage.rests()  # the preview's audience depends on who is in the channel
     days = [(stage.now + timedelta(days=ahead)).date() for ahead in (10, 17)]
 
-    words = f"poll Next call? {days[0]} 15:00, {days[1]} 15:00"
+    words = f"poll training Next call? {days[0]} 15:00, {days[1]} 15:00"
     lead.client.command(lead.user, "/wg", words, channel=CHANNEL)
     lead.presses("Post", "Next call?")
 

@@ -19,7 +19,8 @@ def test_a_stranger_gets_the_public_card_and_is_not_stored(town: Town, circle: C
     nora = town.teams.add_user(town.teams.tenant, "Nora Quist")
     client.joins(nora, circle.channel.team)
     first, second = ((town.now + timedelta(days=ahead)).date() for ahead in (10, 17))
-    circle.teams.says_in(circle.channel, f"poll Which day? {first} 15:00, {second} 15:00")
+    town.rests()  # the preview's audience depends on who is in the channel
+    circle.teams.says_in(circle.channel, f"poll {GROUP} Which day? {first} 15:00, {second} 15:00")
     circle.teams.presses("Post", "Which day?")
     poll = until(lambda: circle.find_public_in_teams("Which day?"))
     town.rests()

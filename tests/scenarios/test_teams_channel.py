@@ -143,7 +143,7 @@ def test_a_poll_for_a_date_is_in_the_zone_of_each_reader(
     stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
     first, second = teams_voters
-    second.says_in(teams_channel, "poll When do we call? tomorrow 10:00 UTC, tomorrow 15:00 UTC")
+    second.says_in(teams_channel, "poll “When do we call?” “tomorrow 10:00 UTC” “tomorrow 15:00 UTC”")
     shown = notice(stage, teams_channel, "When do we call?")
     in_kathmandu = {"entities": [{"type": "clientInfo", "timezone": "Asia/Kathmandu"}]}
 
@@ -157,7 +157,7 @@ def test_a_lead_finds_a_date_and_plans_the_call_from_the_channel(
 ) -> None:
     lead, member = teams_voters
     stage.rests()  # until the bot knows who is in the channel, the poll would get a preview
-    lead.says_in(teams_channel, "poll Next call? tomorrow 11:00 UTC, tomorrow 16:00 UTC")
+    lead.says_in(teams_channel, "poll procurement “Next call?” “tomorrow 11:00 UTC” “tomorrow 16:00 UTC”")
     shown = notice(stage, teams_channel, "Select all that apply")
     assert "12:00 (Rome)" in text_of(shown)
     assert "Show in my time zone" in buttons(shown.card)

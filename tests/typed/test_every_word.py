@@ -60,8 +60,8 @@ def test_the_form_has_what_was_understood_and_names_the_rest(stage: Stage, line:
 @pytest.mark.parametrize(
     ("line", "name", "value"),
     [
-        ("poll training --several", "several", ("--several",)),
-        ("poll training Where? --anonymous", "anonymous", ("anonymous",)),
+        ("poll training --several", "several", ("several",)),
+        ("poll Where? --anonymous", "anonymous", ("anonymous",)),
         ("motion as “Straw poll”", "profile", "straw-poll"),
         ("join as chief", "role", "chief"),
         ("standing inactive because They left", "reason", "They left"),

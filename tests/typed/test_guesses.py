@@ -347,7 +347,7 @@ def test_a_statement_is_shown_as_an_update(stage: Stage) -> None:
     [
         ("delegate", "vote no 1", "Yes"),
         ("secretary", "show me the desk", ""),
-        ("lead", "straw poll Tea or coffee?", ""),
+        ("lead", "straw poll training Tea or coffee?", ""),
     ],
 )
 def test_these_short_forms_are_understood(stage: Stage, who: str, line: str, first: str) -> None:

@@ -79,7 +79,7 @@ def test_a_label_that_is_also_a_command_means_the_button_of_the_proposal(prepare
 
 
 def test_yes_opens_the_draft_that_was_just_shown(prepared: Office) -> None:
-    prepared.chats("lead", "poll Monday or Tuesday?")
+    prepared.chats("lead", "motion training Do we meet on Monday?")
 
     assert "is open" in repr(prepared.chats("lead", "yes"))
 

@@ -41,7 +41,6 @@ def test_m_is_no_unit_where_it_may_mean_months(team: Office) -> None:
     [
         ('motion training "Lunch?" closes in 10m', ("Yes", "No")),
         ('motion training "Lunch?" "Soup" "Rice" closes in 10m', ("Soup", "Rice")),
-        ("poll Lunch? Soup, Rice closes in 10m", ("Soup", "Rice")),
     ],
 )
 def test_a_deadline_that_is_too_soon_for_a_vote_leads_to_a_poll(

@@ -6,7 +6,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.votes.quick_polls import QuickPoll
 from tests.crowd.screens import read_view
-from tests.rigs.office import Office, as_card, as_form, read_untouched
+from tests.rigs.office import Office, as_card, as_form, find_group, read_untouched
 from tests.typed.slash import CHANNEL, slash
 
 YES_NO = ("Yes", "No")
@@ -37,10 +37,14 @@ def find_new_poll(team: Office) -> QuickPoll | None:
         ("sondage Thé ou café ?", "Thé ou café ?", ("Thé", "café")),
         ("encuesta ¿Té o café?", "¿Té o café?", ("Té", "café")),
         ("poll Lunch? pizza | tacos | salad", "Lunch?", ("pizza", "tacos", "salad")),
-        ("poll Lunch? soup or rice|fish, chips", "Lunch?", ("soup or rice", "fish, chips")),
+        ("poll Lunch? soup or rice|fish, chips|tea", "Lunch?", ("soup or rice", "fish, chips", "tea")),
         ("poll Lunch? soup, fish and chips, or rice", "Lunch?", ("soup", "fish and chips", "rice")),
-        ("poll Where? Dakar, Senegal; Lima, Peru", "Where?", ("Dakar, Senegal", "Lima, Peru")),
-        ("poll Budget? 1.5 M, 2 M", "Budget?", ("1.5 M", "2 M")),
+        ("poll Where? Dakar, Senegal; Lima", "Where?", ("Dakar, Senegal", "Lima")),
+        ("poll Fee? 10.00, 12.50, 15.00", "Fee?", ("10.00", "12.50", "15.00")),
+        ("poll When? the 14th of May, 21 May", "When?", ("the 14th of May", "21 May")),
+        ("poll When? May 14, May 21", "When?", ("May 14", "May 21")),
+        ("poll When? Fri 14 May, Mon 17 May", "When?", ("Fri 14 May", "Mon 17 May")),
+        ("poll Green tea or black coffee?", "Green tea or black coffee?", ("Green tea", "black coffee")),
         ("poll On which day? Mon, Tue", "On which day?", ("Mon", "Tue")),
         ("poll When? Friday the 4th of September, never", "When?", ("Friday the 4th of September", "never")),
         ("sondage On se voit quand ? lundi, mardi", "On se voit quand ?", ("lundi", "mardi")),
@@ -49,7 +53,7 @@ def find_new_poll(team: Office) -> QuickPoll | None:
         ("poll Are you coming? Yes, No", "Are you coming?", YES_NO),
         ("poll Are you coming? yes, no, maybe", "Are you coming?", ("yes", "no", "maybe")),
         ("sondage Tu viens ? Oui, Non, Peut-être", "Tu viens ?", ("Oui", "Non", "Peut-être")),
-        ("encuesta ¿Vamos? Sí, No, Tal vez", "¿Vamos?", ("Sí", "No", "Tal vez")),
+        ("encuesta ¿Vamos? Sí, No, Quizás", "¿Vamos?", ("Sí", "No", "Quizás")),
     ],
 )
 def test_a_clear_line_is_posted(team: Office, line: str, question: str, options: tuple[str, ...]) -> None:
@@ -100,6 +104,18 @@ def test_a_text_without_options_is_previewed_whole(team: Office, text: str) -> N
         ("poll Lunch? Soup, whatever is left over", "Lunch?", "Soup · whatever is left over"),
         ("poll Lunch? Soup, Rice. Thanks", "Lunch?", "Soup · Rice. Thanks"),
         ("poll Lunch? Sorry, running late!", "Lunch?", "Sorry · running late"),
+        ("poll Lunch? Pizza, Curry, until Friday", "Lunch?", "Pizza · Curry · until Friday"),
+        ("poll Lunch? Pizza, Curry pick 2", "Lunch?", "Pizza · Curry pick 2"),
+        ("poll Who rows? Yes, No every monday", "Who rows?", "Yes · No every monday"),
+        ("poll Budget? 1.5 M, 2 M", "Budget?", "1.5 M · 2 M"),
+        ("poll When? 14 May, the 21st of May", "When?", "14 May · the 21st of May"),
+        ("poll When? 14 May, 21 May, no idea", "When?", "14 May · 21 May · no idea"),
+        ("poll When? 14 May, 21 May (hurry)", "When?", "14 May · 21 May (hurry)"),
+        ("poll When? Monday, Friday, 21 May", "When?", "Monday · Friday · 21 May"),
+        ("sondage Quel plat ? soupe, riz, avant lundi", "Quel plat ?", "soupe · riz · avant lundi"),
+        ("encuesta ¿Qué plato? sopa, arroz, elige 2", "¿Qué plato?", "sopa · arroz · elige 2"),
+        ("poll training needs? Customs, Fleet", "needs?", "Customs · Fleet"),
+        ("poll Training Day? Monday, Friday", "Day?", "Monday · Friday"),
         ("poll Lunch: soup, rice", "Lunch", "soup · rice"),
         ("poll Lunch | soup | rice", "Lunch", "soup · rice"),
         ("poll Lunch? 1) soup 2) rice", "Lunch?", "soup · rice"),
@@ -131,12 +147,39 @@ def test_the_preview_shows_the_settings_and_its_form_has_what_was_understood(tea
     assert read_untouched(form).items() >= {"question": "Can you come?", "options": "Monday\nTuesday"}.items()
 
 
-@pytest.mark.parametrize("question", ["When do we meet?", "Training call?"])
-def test_a_poll_that_sends_private_messages_asks_first(team: Office, question: str) -> None:
+@pytest.mark.parametrize("name", ["Mia", "Lea", "Sam"])
+def test_a_poll_asks_this_channel_or_the_named_group_whoever_types_it(team: Office, name: str) -> None:
+    for line in ("poll Where? Rome, Lima", "poll When? 14 May, 21 May", "poll training Who? Jo, Kim"):
+        slash(team, name, line)
+
+    group_ids = team.do(lambda tx: [expect(tx.quick_polls.get(number)).group_id for number in (2, 3, 4)])
+    assert group_ids == [None, None, team.do(find_group).id]
+
+
+def test_somebody_outside_a_group_cannot_poll_it(team: Office) -> None:
+    team.member("Noa")
+
+    assert "You are not a member of Training" in team.does("Noa", "poll training Where? Rome, Lima")
+    assert find_new_poll(team) is None
+
+
+@pytest.mark.parametrize("group", ["Training", "Procurement"])
+def test_a_question_that_begins_with_a_groups_name_asks_this_channel(team: Office, group: str) -> None:
+    preview = as_card(slash(team, "Lea", f"poll {group} needs? Customs, Fleet").reply.view)
+    form = as_form(team.presses("Lea", preview, "Edit", CHANNEL))
+
+    team.presses("Lea", preview, "Post", CHANNEL)
+
+    poll = expect(find_new_poll(team))
+    assert (poll.question, poll.group_id) == (f"{group} needs?", None)
+    assert read_untouched(form)["question"] == poll.question
+
+
+def test_a_poll_that_sends_private_messages_asks_first(team: Office) -> None:
     team.member("Noa")  # she is not in the channel
     team.joins("Noa", Role.REPRESENTATIVE)
 
-    preview = as_card(slash(team, "Lea", f"poll {question} Thursday 10:00, Friday 15:00").reply.view)
+    preview = as_card(slash(team, "Lea", "poll training When? Thursday 10:00, Friday 15:00").reply.view)
 
     assert find_new_poll(team) is None
     assert "3 Sep" in read_view(preview)
@@ -144,7 +187,7 @@ def test_a_poll_that_sends_private_messages_asks_first(team: Office, question: s
     team.presses("Lea", preview, "Post", CHANNEL)
 
     poll = expect(find_new_poll(team))
-    assert poll.question == question
+    assert poll.question == "When?"
     assert poll.group_id is not None
 
 

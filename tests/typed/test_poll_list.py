@@ -39,7 +39,7 @@ def test_an_old_poll_is_listed_while_it_is_open(team: Office) -> None:
 def test_open_straw_polls_and_votes_are_listed_too(team: Office) -> None:
     team.does("Mia", "endpoll 1")
     assert slash(team, "Mia", "polls").reply.view.title == "There are no open polls."
-    team.presses("Lea", as_card(slash(team, "Lea", "poll Venue? Rome, Lima").reply.view), "Open voting")
+    team.open_motion("Lea", "training “Venue?” “Rome” “Lima” as straw-poll")
 
     card = as_card(slash(team, "Mia", "polls").reply.view)
 

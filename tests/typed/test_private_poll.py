@@ -4,9 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.domain.expecting import expect
 from tests.rigs.makers import FILE, Makers
-from tests.rigs.office import Office, as_form
+from tests.rigs.office import Office, as_form, read_untouched
 
 
 @pytest.mark.parametrize(
@@ -22,7 +21,6 @@ from tests.rigs.office import Office, as_form
         ("poll What closes first? Bar, Shop closes in 5d", "What closes first?", ["Bar", "Shop"]),
         ("poll Training needs? Customs, Fleet", "Training needs?", ["Customs", "Fleet"]),
         ("encuesta ¿Lunes o martes?", "¿Lunes o martes?", ["Lunes", "martes"]),
-        ("motion training Do we meet on Monday?", "Do we meet on Monday?", ["Yes", "No", "Abstain"]),
     ],
 )
 def test_the_question_ends_at_its_mark(office: Office, typed: str, question: str, options: list[str]) -> None:
@@ -30,17 +28,9 @@ def test_the_question_ends_at_its_mark(office: Office, typed: str, question: str
     office.member("Lea")
     office.says("Clerk", "role training Lea as lead")
 
-    office.chats("Lea", typed)
+    fields = read_untouched(as_form(office.chats_form("Lea", typed)))
 
-    draft = expect(office.do(lambda tx: tx.votes.get(1)))
-    assert [text for _, text in draft.rule.question] == [question]
-    assert [option.names[0][1] for option in draft.rule.options] == options
-
-
-def test_a_lead_may_allow_several_answers_next_to_yes_and_no(office: Office) -> None:
-    office.add_voting_lead("Lea")
-
-    assert "as many as you like" in office.says("Lea", "poll Coming? Yes, No, Online --several")
+    assert (fields["question"], fields["options"].splitlines()) == (question, options)
 
 
 def test_a_date_poll_is_not_started_where_nobody_else_can_answer(tmp_path: Path) -> None:

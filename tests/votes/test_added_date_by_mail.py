@@ -11,7 +11,7 @@ from tests.crowd.screens import read_view
 from tests.rigs.mail_office import MailOffice
 from tests.rigs.office import as_form, list_commands, read_untouched
 
-POLL = "poll When do we meet? 20 September 10:00, 21 September 15:00"
+POLL = "poll training When do we meet? 20 September 10:00, 21 September 15:00"
 OFFER = " person received the poll by email and will not see this change."
 
 

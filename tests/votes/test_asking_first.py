@@ -95,11 +95,10 @@ def test_a_sentence_with_options_shows_its_draft_without_another_question(booth:
     assert get_vote(booth).rule.kind is not Kind.MOTION
 
 
-def test_a_guessed_straw_poll_keeps_the_name_of_the_group_in_its_question(booth: Office) -> None:
-    preview = guess(booth, "voter", "poll", group="Training", question="needs?", options="Trucks\nTents")
+def test_a_guessed_poll_keeps_the_name_of_the_group_in_its_question(booth: Office) -> None:
+    reply = guess(booth, "voter", "poll", group="Training", question="needs?", options="Trucks\nTents")
 
-    assert not preview.is_question
-    assert get_vote(booth).rule.question == (("en", "Training needs?"),)
+    assert read_untouched(as_form(reply.view))["question"] == "Training needs?"
 
 
 def test_a_guessed_quick_poll_is_proposed(booth: Office) -> None:

@@ -13,7 +13,7 @@ from tests.people.post import Mailbox, Post
 from tests.rigs.office import as_form, find_group
 from tests.rigs.timely import Timely
 
-POLL = "poll Next call? 2026-09-17 15:00, 2026-09-18 10:00"
+POLL = "poll training Next call? 2026-09-17 15:00, 2026-09-18 10:00"
 
 
 @pytest.fixture
@@ -34,9 +34,9 @@ def list_labels(card: Card) -> list[str]:
     "line",
     [
         POLL,
-        "poll Training call? 17 September 3pm, 18 September 10am",
-        "poll Next call? Friday 3:30, Monday 4:30",
-        "poll Next call? 17 September, 2026-09-18",
+        "poll training Next call? 17 September 3pm, 18 September 10am",
+        "poll training Next call? Friday 3:30, Monday 4:30",
+        "poll training Next call? 17 September, 2026-09-18",
     ],
 )
 def test_a_leads_dates_go_once_to_the_people_of_the_group(led: Timely, line: str) -> None:
@@ -45,7 +45,7 @@ def test_a_leads_dates_go_once_to_the_people_of_the_group(led: Timely, line: str
 
     poll = expect(led.do(lambda tx: tx.quick_polls.get(1)))
     assert poll.group_id == led.do(find_group).id
-    assert line.startswith(f"poll {poll.question}")
+    assert line.startswith(f"poll training {poll.question}")
     assert led.do(lambda tx: (tx.votes.get(1), tx.quick_polls.get(2))) == (None, None)
     assert [led.told(name).count("[answer 1 2]") for name in ("ana", "ben", "eva")] == [0, 1, 0]
 
@@ -93,22 +93,10 @@ def test_a_tie_offers_each_of_its_dates(led: Timely) -> None:
 
 
 def test_a_member_asks_a_group_for_a_date_too(led: Timely) -> None:
-    led.confirms("ben", POLL.replace("poll", "askgroup training"))
+    led.confirms("ben", POLL)
 
     assert led.do(lambda tx: tx.quick_polls.get(1))
     assert "[answer 1 2]" in led.told("cleo")
-
-
-@pytest.mark.parametrize("line", ["poll Where? Rome, Lima", POLL.replace("poll", "poll training")])
-def test_the_draft_of_a_straw_poll_offers_to_ask_everybody_instead(led: Timely, line: str) -> None:
-    draft = led.chats("ana", line)
-    assert list_labels(draft)[:2] == ["Open voting", "Poll the whole group"]
-
-    asked = led.presses("ana", led.presses("ana", draft, "Poll the whole group"), "Post")
-
-    assert asked.title == draft.title
-    assert expect(led.do(lambda tx: tx.quick_polls.get(1))).dates is ("15:00" in line)
-    assert "You have no drafts" in led.says("ana", "drafts")
 
 
 def test_somebody_with_only_mail_gets_the_dates_and_their_buttons(led: Timely) -> None:
@@ -127,21 +115,12 @@ def test_somebody_with_only_mail_gets_the_dates_and_their_buttons(led: Timely) -
     assert others == ["See who answered", "Withdraw my answer"]
 
 
-def test_the_poll_in_place_of_a_draft_keeps_its_settings(led: Timely) -> None:
-    draft = led.chats("ana", "poll Where? Rome, Lima closes in 5d --several")
-
-    led.presses("ana", led.presses("ana", draft, "Poll the whole group"), "Post")
-
-    poll = expect(led.do(lambda tx: tx.quick_polls.get(1)))
-    assert (poll.several, (poll.closes_at - led.now).days) == (True, 5)
-
-
 @pytest.mark.parametrize(
     ("dates", "close"),
     [("Thursday 09:00, Friday 15:00", "09-02 21:00"), ("3 September, 4 September", "09-02 14:15")],
 )
 def test_a_poll_closes_in_good_time_before_its_first_date(led: Timely, dates: str, close: str) -> None:
-    led.does("ana", f"poll When? {dates}")
+    led.does("ana", f"poll training When? {dates}")
 
     assert f"{expect(led.do(lambda tx: tx.quick_polls.get(1))).closes_at:%m-%d %R}" == close
 
@@ -154,7 +133,7 @@ def test_a_poll_closes_in_good_time_before_its_first_date(led: Timely, dates: st
     ],
 )
 def test_a_date_that_has_passed_cannot_be_chosen_or_win(led: Timely, choice: int, result: str) -> None:
-    led.does("ana", "poll When? 2026-09-02 15:00, 2026-09-18 10:00 closes in 3d")
+    led.does("ana", "poll training When? 2026-09-02 15:00, 2026-09-18 10:00 closes in 3d")
     led.says("ben", "answer 1 1")
     led.says("cleo", "answer 1 1")
     led.says("ana", f"answer 1 {choice}")
@@ -167,7 +146,7 @@ def test_a_date_that_has_passed_cannot_be_chosen_or_win(led: Timely, choice: int
 
 
 def test_people_choose_several_dates_or_none_of_them(led: Timely) -> None:
-    proposal = led.chats("ana", "poll When? Tue 10:00, Wed 15:00, none of these")
+    proposal = led.chats("ana", "poll training When? Tue 10:00, Wed 15:00, none of these")
     poll = led.presses("ana", proposal, "Post")
     assert list_labels(poll)[:3] == ["Tue, 8 Sept, 10:00 UTC", "Wed, 2 Sept, 15:00 UTC", "none of these"]
     first = "2026-09-08 10:00 UTC"
@@ -180,12 +159,3 @@ def test_people_choose_several_dates_or_none_of_them(led: Timely) -> None:
     result = led.reads("ana", "endpoll 1")
     assert "top choice is none of these" in result
     assert "[call" not in result
-
-
-def test_for_weekdays_the_first_button_asks_everybody(led: Timely) -> None:
-    draft = led.chats("ana", "poll When do we call? Tuesday, Wednesday")
-    assert list_labels(draft)[:2] == ["Poll the whole group", "Open voting"]
-
-    led.presses("ana", led.presses("ana", draft, "Poll the whole group"), "Post")
-
-    assert "[answer 1 2]" in led.told("ben")

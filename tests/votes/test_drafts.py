@@ -65,14 +65,13 @@ def test_an_edited_draft_keeps_its_number_and_its_unchanged_fields(office: Offic
 @pytest.mark.parametrize(
     ("options", "kind"),
     [
-        ("", Kind.PLURALITY),
         ("“Oui” “Non” “Peut-être”", Kind.PLURALITY),
         ("“Yes, in May” “No, never”", Kind.PLURALITY),
         ("“Monday” “Tuesday”", Kind.APPROVAL),
     ],
 )
-def test_a_poll_with_yes_and_no_takes_one_answer(office: Office, options: str, kind: Kind) -> None:
-    number = drafted(office, f"poll training “Is Monday fine?” {options}")
+def test_a_straw_poll_with_yes_and_no_takes_one_answer(office: Office, options: str, kind: Kind) -> None:
+    number = drafted(office, f"motion training “Is Monday fine?” {options} as straw-poll")
     assert get_vote(office, number).rule.kind is kind
 
     office.says("lead", f"redraft {number} “Is it fine?” “Yes” “No”")

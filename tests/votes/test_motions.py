@@ -7,7 +7,8 @@ from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.reply_json import decode_reply
 from bot.views import Actions, Card, Choice, Text, plain
 from manifest import list_communities
-from tests.rigs.office import Office, as_form, find_group, read_untouched
+from tests.crowd.screens import read_view
+from tests.rigs.office import Office, as_form, find_group
 from tests.rigs.reading import lines
 
 OF_A_GROUP = ["group-decision", "group-ranking", "straw-poll", "consensus-call"]
@@ -95,10 +96,10 @@ def test_a_members_deadline_reaches_the_lead_and_the_quick_poll(led_group: Offic
     refusal = led_group.chats("Ben", "vote training Which venue? Goma, Dakar until 30 September 17:00")
 
     led_group.presses("Ben", refusal, "Send question")
-    poll = led_group.presses("Ben", refusal, "Ask as a poll")
+    preview = led_group.presses("Ben", refusal, "Ask as a poll")
 
     assert f"{led_group.do(lambda tx: tx.votes.get(1)).closes_at:%F %R}" == "2026-09-30 17:00"
-    assert read_untouched(poll)["closes"] == "30 September 17:00"
+    assert "Voting closes 2026-09-30 17:00" in read_view(preview)
 
 
 def test_the_rules_that_a_member_names_reach_the_lead(led_group: Office) -> None:

@@ -100,7 +100,12 @@ class NewPoll(Post):
     command = "poll"
 
     question: Question = Field(description="One line.")
-    options: Options | None = Field(None, description="One line each. The default is Yes and No.")
+    options: Options | None = Field(
+        None,
+        description="One line each. The default is Yes and No. Options stay as they are, unless each names a "
+        "day. To find a date, send times in RFC 3339, such as `2027-05-14T10:00:00+02:00`. Each member sees "
+        "them in their own time zone, and may choose several. Seconds are ignored.",
+    )
     closes_at: Deadline | None = Field(None, description="RFC 3339. Seconds are ignored.")
     several: bool = Field(default=False, description="Whether a person may choose several options.")
     limit: int | None = Field(

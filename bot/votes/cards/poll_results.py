@@ -12,11 +12,11 @@ from bot import views
 from bot.commands.access import MemberActor
 from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
-from bot.domain.dates import find_dates
 from bot.domain.instants import parse_instant
 from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.votes.drafts import split_link
+from bot.domain.votes.option_dates import read_option_dates
 from bot.domain.votes.quick_polls import QuickPoll, Tally
 from bot.domain.votes.votes import Vote
 from bot.facts.vote_figures import find_shown_figures
@@ -110,17 +110,16 @@ def build_vote_call_actions(tx: Transaction, vote: Vote, l10n: Localizer) -> lis
     if not isinstance(figures, Contest) or vote.group_id == tx.groups.plenary.id:
         return []
     zone = tx.people.member(vote.mover_id).zone
-    winning_dates = {}
-    for option in vote.rule.options:
-        if option.key not in figures.count.winners:
-            continue
-        name = choose_name(option.names, l10n.language)
-        # An option such as “Friday 15:00” is relative to when the vote was drafted, in its author's zone.
-        dates = find_dates(name, vote.drafted_at, zone, l10n.vocabulary)
-        # Only a date with a time of day contains a colon.
-        if len(dates) == 1 and ":" in dates[0]:
-            # `parse_instant` refuses times before the "now" that it gets, so this accepts past dates too.
-            winning_dates[name] = parse_instant(dates[0], BEGINNING_OF_TIME, zone)
+    names = {option.key: choose_name(option.names, l10n.language) for option in vote.rule.options}
+    # An option such as “Friday 15:00” is relative to when the vote was drafted, in its author's zone.
+    dates = read_option_dates([*names.values()], vote.drafted_at, zone, l10n.vocabulary)
+    winners = (name for key, name in names.items() if key in figures.count.winners)
+    winning_dates = {
+        # `parse_instant` refuses times before the "now" that it gets, so this accepts past dates too.
+        name: parse_instant(dates[name].exact_time, BEGINNING_OF_TIME, zone)
+        for name in winners
+        if name in dates and dates[name].exact_time
+    }
     buttons = _build_call_buttons(tx, vote.group_id, winning_dates, l10n)
     return [views.Actions(tuple(buttons))] if buttons else []
 

@@ -1,10 +1,9 @@
-"""Commands to start a poll, or to draft a straw poll of a group's organisations.
+"""Commands to start a poll, which asks the people of a conversation or of a group.
 
-A poll (`QuickPoll`) asks the people of a conversation or a group, and is posted at once. A straw poll is a
-`Vote` that decides nothing. It asks a group's organisations, needs the right to draft the group's votes, and
-begins as a draft under a profile, one of the community's named sets of voting rules.
+`poll` asks the group that it names, or otherwise this conversation. `askgroup` always needs a group.
 
-The command `poll` chooses between the two. `askgroup` always starts a poll.
+A straw poll is not such a poll (`QuickPoll`), but a `Vote` that decides nothing. The preview of a group's
+poll offers one to those who may draft it. A profile is one of the community's named sets of voting rules.
 """
 
 from collections.abc import Mapping, Sequence
@@ -16,12 +15,11 @@ from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.params import GROUP_PARAM
 from bot.commands.registry import Router
-from bot.domain.community import GroupKind
 from bot.domain.counting.motion import NO, YES
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import ACTIVE_STATES, Group, require_active
+from bot.domain.groups.groups import Group, require_active
 from bot.domain.instants import parse_instant
-from bot.domain.policy import Action, Target
+from bot.domain.policy import Action
 from bot.domain.profiles import Kind, Profile, Secrecy
 from bot.domain.refusal import Refusal, blame_parameter, command_hint, phrase
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
@@ -33,18 +31,13 @@ from bot.domain.votes.quick_polls import (
     choose_poll_deadline,
     has_duplicate_options,
 )
-from bot.domain.votes.rule import draft_rule
-from bot.phrases import gettext_noop
 from bot.requests import Args, Reply
 from bot.views import Button, Form
 from bot.votes.cards.draft_forms import build_poll_form
-from bot.votes.closing import void_vote
-from bot.votes.date_options import convert_to_iso_times, list_start_times, options_are_dates, options_are_days
-from bot.votes.drafting import create_draft, list_drafts, preview_draft, skip_draft_confirmation
-from bot.votes.new_votes import list_group_profiles, list_pollable_groups
-from bot.votes.options import build_options, limit_to_one_answer
+from bot.votes.date_options import convert_to_iso_times, list_start_times, read_dates
+from bot.votes.new_votes import list_pollable_groups, list_vote_offers
+from bot.votes.options import build_options
 from bot.votes.poll_posting import post_poll, render_conversation_only_note, show_posted_poll
-from bot.votes.poll_wording import is_yes_no_question
 from bot.votes.question_params import (
     DEADLINE_PARAM,
     OPTIONS_PARAM,
@@ -53,7 +46,6 @@ from bot.votes.question_params import (
     is_group_name_in_question,
     read_question,
 )
-from bot.votes.rule_choice import require_group_can_vote
 
 router = Router()
 
@@ -102,7 +94,8 @@ def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group
         via=ctx.token_name,
     )
     _pin_wording(ctx, poll, options)
-    return post_poll(ctx, poll)
+    straw_poll_button = _offer_straw_poll(ctx, poll, group, options) if group else None
+    return post_poll(ctx, poll, straw_poll_button)
 
 
 def _allows_several_answers(ctx: Context, limit: int, options: Sequence[str]) -> bool:
@@ -113,7 +106,7 @@ def _allows_several_answers(ctx: Context, limit: int, options: Sequence[str]) ->
     """
     if limit:
         return limit > 1
-    return bool(ctx.text("several")) or options_are_dates(ctx, options)
+    return bool(ctx.text("several")) or bool(read_dates(ctx, options))
 
 
 def _pin_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
@@ -121,14 +114,46 @@ def _pin_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
 
     If the command was guessed, Plenary rolls it back and asks first. The button then sends
     `ctx.pinned_values` instead of the typed words. `options` are as they were typed.
-
-    In “Training needs?”, the parser takes the question's first word as the group. The group is then pinned as
-    it was typed, so that the button's request has the whole question again.
     """
-    if is_group_name_in_question(ctx, ctx.text("question")):
-        ctx.pinned_values["group"] = ctx.raw_values["group"]
-    else:
-        ctx.pinned_values |= {"question": poll.question, "options": "\n".join(options)}
+    ctx.pinned_values |= {"question": poll.question, "options": "\n".join(options)}
+    if poll.group_id is None and ctx.raw_values.get("group"):  # it was the question's first word
+        ctx.pinned_values["group"] = ""
+
+
+def _offer_straw_poll(ctx: Context, poll: QuickPoll, group: Group, options: Sequence[str]) -> Button | None:
+    """Returns the button that drafts the same question as a straw poll, or None if the sender cannot."""
+    offers = (offer for offer in list_vote_offers(ctx.tx, ctx.actor) if offer.group.id == group.id)
+    straw_profiles = (profile for offer in offers for profile in offer.profiles if profile.straw)
+    profile = next(
+        (profile for profile in straw_profiles if _fits_profile(ctx, poll, options, profile)), None
+    )
+    if profile is None:
+        return None
+    values = {
+        "group": group.slug,
+        "question": poll.question,
+        "options": "\n".join(options),
+        "profile": profile.slug,
+        "closes": ctx.text("closes"),
+    }
+    if sum(map(len, values.values())) > MAX_BUTTON_ARGUMENT_LENGTH:
+        return None
+    return ctx.button("Ask as a straw poll", "motion", *Args.from_form(values).to_button())
+
+
+def _fits_profile(ctx: Context, poll: QuickPoll, options: Sequence[str], profile: Profile) -> bool:
+    """Whether a vote under this profile can have the poll's options, settings and deadline."""
+    try:
+        build_options(ctx, profile, options)
+    except Refusal:
+        return False
+    return not (
+        poll.most_choices
+        or poll.allows_additions
+        or (poll.anonymous and profile.secrecy is Secrecy.OPEN)
+        or (poll.several and profile.kind is not Kind.APPROVAL)
+        or (ctx.text("closes") and poll.closes_at - ctx.now < profile.shortest)
+    )
 
 
 def list_just_started_polls(ctx: Context) -> list[QuickPoll]:
@@ -177,11 +202,6 @@ def read_poll_deadline(ctx: Context, options: Sequence[str]) -> datetime:
     return closes_at
 
 
-def _is_led_by_sender(ctx: Context, group: Group) -> bool:
-    """Whether the sender manages this group, as its lead or as a secretary. Never true for the plenary."""
-    return group.kind is not GroupKind.PLENARY and ctx.may_run_group(group.id)
-
-
 SEVERAL_PARAM = Param(
     "several", Takes.FLAG, "Allow multiple answers", optional=True, keyword="--several", is_rare=True
 )
@@ -203,49 +223,28 @@ POLL_SETTING_PARAMS = (SEVERAL_PARAM, LIMIT_PARAM, ANONYMOUS_PARAM, ADDITIONS_PA
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Builds the form for a straw poll if `values` has a group, or else for a poll in this conversation."""
+    """Builds the form for a group's poll if `values` has a group, or else for a poll in this conversation."""
     if values.get("group"):
-        return _build_straw_poll_form(ctx, values)
+        return _build_group_form(ctx, values)
     params = (QUESTION_PARAM, OPTIONS_PARAM, DEADLINE_PARAM, *POLL_SETTING_PARAMS)
     intro = () if ctx.request.conversation.personal else (render_conversation_only_note(ctx),)
     return build_form(ctx, replace(ctx.command, params=params), values, intro)
 
 
-def _build_straw_poll_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Builds the form for a straw poll.
-
-    Its options are required once there is a question. A setting such as `--anonymous` gets an input only if
-    `values` already has it.
-    """
-    options_param = replace(OPTIONS_PARAM, optional=not values.get("question"))
-    given_settings = (param for param in POLL_SETTING_PARAMS if values.get(param.name))
-    command = replace(
-        ctx.command,
-        params=(GROUP_PARAM, QUESTION_PARAM, options_param, DEADLINE_PARAM, *given_settings),
-        submit=gettext_noop("Preview"),
-    )
-    return build_form(ctx, command, values)
+def _find_named_group(ctx: Context) -> Group | None:
+    """Returns the group that the request names. “Training needs?” is a question, and names none."""
+    return None if is_group_name_in_question(ctx, ctx.text("question")) else ctx.optional_group()
 
 
 def _require_askable_group(ctx: Context) -> None:
-    """If the request names a group, refuses unless the sender may poll it or draft a straw poll for it."""
     ctx.authorise(Action.BASICS)
-    group = ctx.optional_group()
-    if group is None:
-        return
-    has_straw_polls = any(profile.straw for profile in list_group_profiles(ctx.tx, group))
-    # A request with an API token always starts a poll, never a straw poll.
-    if has_straw_polls and not ctx.request.token and not _asks_as_member(ctx, group):
-        ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
-        require_active(group, ctx.language)
-    else:
+    if group := _find_named_group(ctx):
         check_may_poll_group(ctx, group)
 
 
 @router.command(
     "poll",
     Action.BASICS,
-    Action.DRAFT_GROUP_VOTE,
     summary="Start an informal, non-binding poll in this conversation",
     example="poll Where do we meet? Monday, Tuesday, Friday",
     params=(
@@ -262,71 +261,18 @@ def _require_askable_group(ctx: Context) -> None:
     requires=_require_askable_group,
 )
 def poll(ctx: Context) -> Reply:
-    """Starts a poll at once, drafts a straw poll of a group's organisations, or shows a form.
-
-    The group is the one that the request names or implies. The first case that applies decides:
-
-    - A request with an API token polls the group's people.
-    - Without a group, the poll is for this conversation. In a private chat, a form asks whom to poll.
-    - A choice of dates becomes a poll of people; see `_is_date_poll`.
-    - If the sender may draft the group's votes, and its profile for straw polls supports the requested
-      settings, this drafts a straw poll.
-    - Otherwise a form offers to poll the group's people.
-    """
+    """Polls the named group, or else this conversation. In a private chat, a form asks for the group."""
     if ctx.request.token:
         return _start_poll_with_token(ctx)
-    group = ctx.optional_group() or _find_implied_group(ctx)
-    if group is None:
-        return _start_poll_without_group(ctx)
-    # A search for a date asks people, not organisations. Unless the sender leads the group, it asks only the
-    # people of this conversation.
-    if _is_date_poll(ctx):
-        if not _is_led_by_sender(ctx, group):
-            return _start_poll_without_group(ctx)
-        question, options = read_question(ctx)
-        return start_poll(ctx, question, options, group)
-    profile = next((candidate for candidate in list_group_profiles(ctx.tx, group) if candidate.straw), None)
-    if profile and _supports_settings(ctx, profile) and not _asks_as_member(ctx, group):
-        return _draft_straw_poll(ctx, group, profile)
-    return _show_group_poll_form(ctx, group)
-
-
-def _start_poll_without_group(ctx: Context) -> Reply:
-    """Starts a poll in this conversation. Shows a form in a private chat, or if the question is missing."""
-    if ctx.request.conversation.personal:
-        return _show_group_poll_form(ctx, group=None)
-    if not ctx.text("question"):
-        return Reply(open_form(ctx, {**ctx.raw_values, "group": ""}))
+    group = _find_named_group(ctx)
     question, options = read_question(ctx)
-    return start_poll(ctx, question, options or list_yes_no_options(ctx))
-
-
-def _draft_straw_poll(ctx: Context, group: Group, profile: Profile) -> Reply:
-    """Drafts a straw poll and previews it. Shows a form if the question or the options are missing."""
-    ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
-    form_values = {**ctx.raw_values, "group": group.slug}
-    if not ctx.text("question"):
-        return Reply(open_form(ctx, form_values))
-    question, options = read_question(ctx)
-    require_group_can_vote(ctx, group, profile)
-    if not options and is_yes_no_question(question, ctx.l10n.vocabulary):
-        options = list_yes_no_options(ctx)
-    if not options:
-        return Reply(open_form(ctx, {**form_values, "question": question}))
-
-    question_by_language = ((ctx.language, question),)
-    rule = draft_rule(profile, question_by_language, build_options(ctx, profile, options))
-    if not ctx.text("several"):
-        rule = limit_to_one_answer(ctx, rule)  # changes nothing unless the options include a yes and a no
-    # If the text has a question mark, Plenary does not ask before drafting, because the preview asks anyway.
-    skip_draft_confirmation(ctx)
-    draft = create_draft(ctx, group, profile, rule)
-    poll_buttons = _offer_quick_poll(ctx, group, question, options)
-    # The preview offers a poll of people as an alternative, and puts that button first if the options are
-    # weekdays such as “Tuesday, Wednesday”. With exact dates it does not: they only get here if the sender
-    # has named the group on purpose (see `_is_date_poll`).
-    prefers_poll = options_are_days(ctx, options) and not options_are_dates(ctx, options)
-    return preview_draft(ctx, draft, profile, poll_buttons, prefers_alternative=prefers_poll)
+    has_audience = group is not None or not ctx.request.conversation.personal
+    if question and has_audience:
+        return start_poll(ctx, question, options or list_yes_no_options(ctx), group)
+    values = {**ctx.raw_values, "question": question, "options": "\n".join(options)}
+    if mentioned_group := ctx.optional_group():
+        values["group"] = mentioned_group.slug
+    return Reply(open_form(ctx, values) if has_audience else _build_group_form(ctx, values))
 
 
 def _start_poll_with_token(ctx: Context) -> Reply:
@@ -339,38 +285,6 @@ def _start_poll_with_token(ctx: Context) -> Reply:
         if has_duplicate_options(convert_to_iso_times(ctx, options) or options):
             raise Refusal("Two options are the same.")
     return start_poll(ctx, check_question(ctx), options, ctx.group())
-
-
-def _is_date_poll(ctx: Context) -> bool:
-    """Whether the options are dates, and people should choose among them instead of organisations.
-
-    A request that names a group asks its organisations. The exception is a lead whose question merely begins
-    with their group's name, as in “Training call?”.
-    """
-    if not ctx.text("question"):
-        return False
-    if group := ctx.optional_group():
-        is_in_question = is_group_name_in_question(ctx, ctx.text("question"))
-        if not (is_in_question and _is_led_by_sender(ctx, group)):
-            return False
-    _, options = read_question(ctx)
-    return options_are_dates(ctx, options)
-
-
-def _offer_quick_poll(ctx: Context, group: Group, question: str, options: Sequence[str]) -> list[Button]:
-    """Returns the button that polls the group's people instead of using the draft.
-
-    The list is empty if the question, options and settings are too long for a button.
-    """
-    settings = {
-        param.name: ctx.text(param.name)
-        for param in (DEADLINE_PARAM, *POLL_SETTING_PARAMS)
-        if ctx.text(param.name)
-    }
-    values = {"group": group.slug, "question": question, "options": "\n".join(options), **settings}
-    if sum(map(len, values.values())) > MAX_BUTTON_ARGUMENT_LENGTH:
-        return []
-    return [ctx.button("Poll the whole group", "askgroup", *Args.from_form(values).to_button())]
 
 
 def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -394,72 +308,13 @@ def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
     requires=lambda ctx: check_may_poll_group(ctx, ctx.group()),
 )
 def ask_group(ctx: Context) -> Reply:
-    group = ctx.group()
     question, options = read_question(ctx)
-    for draft in list_drafts(ctx.tx, ctx.actor):
-        question_by_language = dict(draft.rule.question)
-        if draft.rule.straw and draft.group_id == group.id and question in question_by_language.values():
-            void_vote(ctx.tx, draft, ctx.after_vote, ctx.member.id, reason="")  # the poll takes its place
-    return start_poll(ctx, question, options or list_yes_no_options(ctx), group)
+    return start_poll(ctx, question, options or list_yes_no_options(ctx), ctx.group())
 
 
 def list_yes_no_options(ctx: Context) -> tuple[str, ...]:
     """Returns “Yes” and “No” in the sender's language, the options of a question that lists none."""
     return tuple(ctx.l10n.name("choice", key).capitalize() for key in (YES, NO))
-
-
-def _find_implied_group(ctx: Context) -> Group | None:
-    """Returns the group for which the sender probably wants a straw poll, or None.
-
-    In a channel, that is the group that the channel follows, if the sender may draft a straw poll for it. For
-    a question in a private chat, it is the only group for which they may do so.
-    """
-    if ctx.request.conversation.personal:
-        groups = ctx.tx.groups.all() if ctx.text("question") else ()
-        own_groups = [group for group in groups if _may_draft_straw_poll(ctx, group)]
-        return own_groups[0] if len(own_groups) == 1 else None
-    followed_group = ctx.followed_group()
-    return followed_group if followed_group and _may_draft_straw_poll(ctx, followed_group) else None
-
-
-def _may_draft_straw_poll(ctx: Context, group: Group) -> bool:
-    if group.state not in ACTIVE_STATES:
-        return False
-    if not ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
-        return False
-    return any(profile.straw for profile in list_group_profiles(ctx.tx, group))
-
-
-def _supports_settings(ctx: Context, profile: Profile) -> bool:
-    """Whether a straw poll under this profile supports the requested settings. A poll always does."""
-    if ctx.text("limit") or ctx.text("additions"):
-        return False
-    if ctx.text("anonymous") and profile.secrecy is Secrecy.OPEN:
-        return False
-    # Only an approval vote lets a voter choose several options.
-    return not ctx.text("several") or profile.kind is Kind.APPROVAL
-
-
-def _asks_as_member(ctx: Context, group: Group) -> bool:
-    """Whether the sender may poll the group's people, but may not draft a vote of its organisations."""
-    may_draft = ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
-    return not may_draft and group in list_pollable_groups(ctx.tx, ctx.actor)
-
-
-def _show_group_poll_form(ctx: Context, group: Group | None) -> Reply:
-    """Shows the poll form with a choice of groups, in which `group` is selected.
-
-    In a private chat nobody else could answer, so the sender has to choose whom to ask.
-    """
-    groups = list_pollable_groups(ctx.tx, ctx.actor)
-    if not groups:
-        raise build_no_audience_refusal()
-    question, options = read_question(ctx)
-    fields = {**ctx.raw_values, "question": question, "options": "\n".join(options)}
-    if group:
-        check_may_poll_group(ctx, group)
-        fields["group"] = group.slug
-    return Reply(build_poll_form(groups, fields, ctx.l10n))
 
 
 def build_no_audience_refusal() -> Refusal:

@@ -70,7 +70,15 @@ def preview_doubtful_poll(meaning: ParseResult, line: Line) -> ParseResult:
     else:
         # This accepts a yes-or-no question, “A or B?”, and a question with a list of short options.
         is_clear = is_unmistakable(line.ctx, values["question"])
-    return replace(meaning, is_certain=is_clear)
+    return replace(meaning, is_certain=is_clear and not _may_question_begin_with_group(meaning, values, line))
+
+
+def _may_question_begin_with_group(intent: Intent, values: Mapping[str, str], line: Line) -> bool:
+    """Whether the group's name may be the question's first word: “poll training needs?”."""
+    group, question = values.get("group", ""), values["question"]
+    if intent.command != "poll" or not group or question in _list_quoted(line):
+        return False
+    return group[0].isupper() or question[0].islower()
 
 
 def _list_quoted(line: Line) -> set[str]:

@@ -26,25 +26,15 @@ def go_to_step(browser: Browser, number: int) -> Page:
     return browser.get("/")
 
 
-@pytest.mark.parametrize(
-    ("story", "lead", "poll"),
-    [
-        (
-            "demo",
-            "3",
-            "Open voting Poll the whole group",
-        ),  # a coalition's lead can also ask the organisations
-        ("club", "1", "Nairobi Choose"),
-    ],
-)
+@pytest.mark.parametrize(("story", "lead"), [("demo", "3"), ("club", "1")])
 def test_the_five_main_commands_work_for_the_lead_in_the_channel(
-    request: pytest.FixtureRequest, story: str, lead: str, poll: str
+    request: pytest.FixtureRequest, story: str, lead: str
 ) -> None:
     browser = request.getfixturevalue(story).visitor()
     answers = {
         "/wg join training": "Welcome to Training",
         "/wg update The course in Goma is confirmed": "Posted to Training",
-        '/wg poll "Where do we meet?" "Nairobi" "Online"': poll,
+        '/wg poll "Where do we meet?" "Nairobi" "Online"': "Nairobi Choose",
         "/wg meetings": "October 2026",
         "/wg vote Adopt the work plan?": "Preview",
     }

@@ -146,6 +146,13 @@ def test_a_poll_of_dates_needs_no_confirmation(script: Script) -> None:
     assert poll.dates
 
 
+def test_a_poll_takes_times_in_rfc_3339(script: Script) -> None:
+    poll = post_poll(script, options=["2026-10-05T10:00:00+02:00", "2026-10-06T10:00:00.000Z", "Neither"])
+
+    assert poll.options == ("2026-10-05T08:00:00+00:00", "2026-10-06T10:00:00+00:00", "Neither")
+    assert (poll.dates, poll.several) == (True, True)
+
+
 @pytest.mark.parametrize(
     ("route", "fields", "parameter", "reason"),
     [
@@ -160,6 +167,8 @@ def test_a_poll_of_dates_needs_no_confirmation(script: Script) -> None:
         ("announcements", {"text": 7}, "text", "valid string"),
         ("polls", {"options": ["Pizza"]}, "options", "at least 2"),
         ("polls", {"options": ["Pizza", "pizza"]}, "options", "same"),
+        ("polls", {"options": ["2026-10-05T10:00:00+02:00", "2026-10-05T08:00:00Z"]}, "options", "same"),
+        ("polls", {"options": ["2026-01-05T10:00:00Z", "2026-10-05T10:00:00Z"]}, "options", "past"),
         ("polls", {"options": ["Pizza", "Curry\nSoup"]}, "options.1", "line break"),
         ("polls", {"several": False, "limit": 2}, None, "contradicts"),
         ("polls", {"closes_at": "2026-09-20T18:30:00"}, "closes_at", "timezone"),
