@@ -14,6 +14,7 @@ from bot.domain.text_limits import check_length
 from bot.domain.typed_words import split_normalised
 from bot.domain.votes.drafts import MAX_QUESTION_LENGTH
 from bot.domain.votes.poll_lines import split_poll
+from bot.votes.date_options import read_dates
 from bot.votes.options import read_option_names
 from bot.votes.poll_wording import split_question
 
@@ -39,8 +40,20 @@ DEADLINE_PARAM = Param(
 )
 
 
-TRAILING_OPTIONS = re.compile(r"\?\s+\w[^.:!?]*$")
+_TRAILING_OPTIONS = re.compile(r"\?\s+\w[^.:!?]*$")
 """Matches options after a question, as in “Where? Rome, Lima”, but not a sentence that follows it."""
+_TRAILING_NUMBERS = re.compile(r"\?\s(?:[^.:!?]|[.:]\d)+$")
+"""The same with the punctuation of prices and times: “Which fee? £10.00, £12.50”."""
+
+
+def ends_with_options(ctx: Context, question: str) -> bool:
+    """Whether a list follows the question mark. With “10.00” or “18:00” in it, each option needs a number."""
+    if _TRAILING_OPTIONS.search(question):
+        return True
+    _, options = split_poll(question, ctx.l10n.vocabulary.words("or"))
+    if not (options and _TRAILING_NUMBERS.search(question)):
+        return False
+    return all(any(map(str.isdecimal, option)) for option in options) or bool(read_dates(ctx, options))
 
 
 def read_question_strictly(ctx: Context) -> tuple[str, tuple[str, ...]]:
@@ -50,7 +63,7 @@ def read_question_strictly(ctx: Context) -> tuple[str, tuple[str, ...]]:
     """
     question = check_question(ctx)
     is_typed = "question" in ctx.raw_values and not ctx.request.args.fields  # a form has an input for options
-    if is_typed and TRAILING_OPTIONS.search(question):
+    if is_typed and ends_with_options(ctx, question):
         return read_question(ctx)
     return question, read_option_names(ctx)
 

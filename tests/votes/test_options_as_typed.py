@@ -12,6 +12,7 @@ from bot.requests import Args
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.office import as_form
+from tests.votes.voters import get_vote
 
 
 @pytest.fixture
@@ -56,6 +57,23 @@ def test_a_setting_at_the_end_of_a_list_is_not_posted_as_an_option(club: ChatClu
     club.settle()
 
     assert club.find_sent(f"[{tail}]") == []
+
+
+@pytest.mark.parametrize(
+    ("text", "options"),
+    [
+        ("Which fee? 10.00, 12.50", ["10.00", "12.50"]),
+        ("Which fee? £10, £12.50", ["£10", "£12.50"]),
+        ("When? Friday 18:00, Friday 19:00, neither", ["Friday 18:00", "Friday 19:00", "neither"]),
+        ("Buy a saw? It costs 12.50, delivery included", ["Yes", "No", "Abstain"]),
+    ],
+)
+def test_a_typed_vote_has_prices_and_times_as_its_options(
+    club: ChatClub, text: str, options: list[str]
+) -> None:
+    club.says("Jo", f"motion woodwork {text}")
+
+    assert [option.names[0][1] for option in get_vote(club).rule.options] == options
 
 
 def test_an_edit_does_not_turn_prices_into_times(club: ChatClub) -> None:
