@@ -34,7 +34,7 @@ from tests.crowd.dice import blur
 from tests.crowd.screens import read_view
 from tests.crowd.tap import Message
 from tests.crowd.truth import Excuse
-from tests.crowd.writing import find_places
+from tests.crowd.writing import PRICES, find_places
 from tests.rigs.office import REGISTRY, WORDS
 
 if TYPE_CHECKING:
@@ -218,6 +218,14 @@ def a_refusal_passes_on_a_text_with_its_date(_judge: Judge, act: Act) -> Found:
             has_text = button.command != one.command and act.places & find_places(carried)
             if has_text and (lost := [date for date in dates if date not in carried]):
                 yield f"date lost: from {one.command} to {button.command}", f"Lost: {lost}"
+
+
+@invariant(4, ON_ACT)
+def a_poll_keeps_its_prices(_judge: Judge, act: Act) -> Found:
+    polls = [str(one.new["options"]) for one in act.facts if one.table == "quick_polls" and not one.old]
+    sent = " ".join(f"{one.request.args.line} {one.request.args.by_name}" for one in act.exchanges)
+    if polls and (lost := [price for price in PRICES if price in sent and price not in polls[0]]):
+        yield f"option changed: {act.command}", f"Lost: {lost}\n{polls[0]}"
 
 
 @invariant(5, ON_ACT)

@@ -348,6 +348,14 @@ def publish_fresh_draft(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(versions, "apply_automatic_changes", draft_again)
 
 
+def ask_for_fee(lead: Sitting) -> None:
+    assert lead.agree(lead.type("poll woodwork Which fee? 10.00, 12.50")).facts
+
+
+def take_prices_for_times(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr("bot.domain.votes.option_dates.names_day", lambda *_: True)
+
+
 FAULTS: list[tuple[int, Scene, Fault]] = [
     (2, withdraw_update, edit_no_message),
     (2, plan_series, compare_time_in_sql),
@@ -359,6 +367,7 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (4, name_office, forget_office),
     (4, post_after_signing_in_again, offer_no_sending),
     (4, post_file_after_preview, forget_files_of_draft),
+    (4, ask_for_fee, take_prices_for_times),
     (5, edit_update, cut_text_of_form),
     (6, ask_question, overlook_question_mark),
     (7, withdraw_update, edit_no_message),

@@ -25,6 +25,8 @@ _SYLLABLES = [consonant + vowel for consonant in "bdfgklmnprstvz" for vowel in "
 _PLACE = re.compile(r"[A-Z][a-z]{5}wick")
 _GROUP, _ORGANISATION = "thegroup", "Blue Ridge Relief"
 ZONES = ("Europe/Rome", "Africa/Nairobi", "America/Panama", "Asia/Kathmandu")
+PRICES = ("10.00", "12.50")
+"""The options of a poll in `errands.txt`, which look like times of day."""
 TITLES = ("The {} course", "Fuel for {}", "{} depot")
 TEXTS = (
     "The course in {} is full, so we go to {}.",
