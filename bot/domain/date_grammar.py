@@ -139,6 +139,8 @@ class DateParser:
                 return ()
         except ValueError:  # no such day or hour
             return ()
+        if date.max in self.days:  # it has no 24:00
+            return ()
         if self.duration:
             return self._list_duration_meanings(*self.duration)
         if self.planned_day and self.times and not self._has_day:

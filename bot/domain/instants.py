@@ -7,7 +7,7 @@ An instant is an aware `datetime` in UTC. Freer wording, such as “next Friday 
 import re
 from calendar import monthrange
 from collections.abc import Sequence
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import MAXYEAR, UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from bot.domain.expecting import expect
@@ -212,7 +212,10 @@ def add_months(day: date, months: int) -> date:
 
 
 def _parse_date(text: str, zone: str, default_time: time) -> datetime | None:
-    """Parses an ISO date with an optional time and zone. Returns None if it is invalid or ambiguous."""
+    """Parses an ISO date with an optional time and zone. Returns None if it is invalid or ambiguous.
+
+    The calendar's last year is invalid, because adding a call's length or a reminder to it could overflow.
+    """
     match = _DATE.fullmatch(text.strip())
     if match is None:
         return None
@@ -223,7 +226,8 @@ def _parse_date(text: str, zone: str, default_time: time) -> datetime | None:
         if len(zones) > 1:
             return None
         chosen_zone = zones[0] if zones else (zone_name or zone)
-        return from_local(datetime.combine(date.fromisoformat(day), time_of_day), chosen_zone)
+        local_time = datetime.combine(date.fromisoformat(day), time_of_day)
+        return from_local(local_time, chosen_zone) if local_time.year < MAXYEAR else None
     except ValueError, KeyError, OSError, OverflowError:  # a region without a city is an OSError
         return None
 

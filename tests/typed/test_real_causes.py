@@ -124,3 +124,17 @@ def test_everybody_means_all_members_even_if_a_group_has_that_name(team: Office)
 @pytest.mark.parametrize("name", ["Everybody", "all", "All members", "Tout le monde"])
 def test_no_group_can_be_given_a_name_that_means_all_members(team: Office, name: str) -> None:
     assert "it means all members" in team.says("Sam", f"propose “{name}”")
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["call training 9999-12-31 23:30", "poll “Tea?” “A” “B” until 9999-12-31 24:00", "away until 9999-12-30"],
+)
+def test_the_end_of_the_calendar_is_no_valid_date(team: Office, line: str) -> None:
+    assert slash(team, "Lea", line).reply.view.title.endswith("is not a valid date or time")
+
+
+def test_an_option_at_the_end_of_the_calendar_stays_text(team: Office) -> None:
+    assert "9999-12-31 24:00" in read_view(
+        slash(team, "Lea", "poll When? “9999-12-31 24:00” “No”").reply.view
+    )
