@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from itertools import chain, count
 
 from bot.commands.context import Context
-from bot.domain.community import Names
-from bot.domain.groups.groups import Group, GroupKind
+from bot.domain.community import GroupKind, Names
+from bot.domain.groups.groups import Group
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_length
