@@ -320,7 +320,8 @@ class _Columns:
         return any(parse_rank(cell) is None and len(split_normalised(cell)) > 1 for cell in cells)
 
     def _is_empty(self, index: int) -> bool:
-        return not any(get_cell(cells, index) for _, cells in self.ballots)
+        """Whether no cell of a column has a letter or a digit. Some people write “-” for nothing."""
+        return not any(any(map(str.isalnum, get_cell(cells, index))) for _, cells in self.ballots)
 
     def _are_voters_names(self, index: int, cells: Sequence[str]) -> bool:
         """Whether a column seems to name the voters.

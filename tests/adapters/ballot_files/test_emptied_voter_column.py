@@ -26,3 +26,10 @@ def test_an_empty_column_under_another_heading_is_a_candidate_with_a_warning(tmp
 
     assert "Wähler" in found.ballots.candidates
     assert found.note == "`Wähler` has no ranks but is counted as a candidate; if it is not one, delete it"
+
+
+def test_a_dash_in_place_of_each_name_makes_no_candidate(tmp_path: Path) -> None:
+    file = tmp_path / "ballots.csv"
+    file.write_text("Voter,Alder,Birch\n-,1,2\n-,2,1\n-,1,2\n", "utf-8")
+
+    assert list(read_ballots(file).ballots.candidates) == ["Alder", "Birch"]
