@@ -4,7 +4,7 @@ Guests are not members: they do not vote or count towards the quorum. An erased 
 an empty name, so that the minutes still count them.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Param, Takes
@@ -99,7 +99,7 @@ def add_guests(ctx: Context) -> Reply:
         raise Refusal("A meeting can have at most {limit} guests.", limit=MAX_GUESTS)
     known_names = set(map(split_full_name, (*member_names, *guests_by_name)))
     for name in names:
-        if guest := guests_by_name.get(fold_text(name)):
+        if guest := guests_by_name.get(fold_text(name)) or _find_by_bare_name(guests_by_name.values(), name):
             ctx.tx.guests.set_presence(guest.id, presence or guest.presence)
         else:
             words = split_full_name(name)
@@ -236,6 +236,14 @@ def erase_guests(ctx: Context) -> Reply:
     return show_changed_list(ctx, meeting, title)
 
 
+def _find_by_bare_name(guests: Iterable[Guest], name: str) -> Guest | None:
+    """Returns the guest “Jane Doe (City Bank)” for the name “Jane Doe”, unless several have that name."""
+    if "(" in name:
+        return None
+    matches = [guest for guest in guests if is_same_name(guest.name, name)]
+    return matches[0] if len(matches) == 1 else None
+
+
 def _find_guests(ctx: Context, meeting: Meeting) -> list[Guest]:
     """Returns the guests that the argument “names” lists by name or as "#ID". Refuses an unknown one.
 
@@ -246,9 +254,7 @@ def _find_guests(ctx: Context, meeting: Meeting) -> list[Guest]:
     guests = []
     for name in split_names(ctx.text("names")):
         guest = guests_by_key.get(name) or guests_by_key.get(fold_text(name))
-        if guest is None and "(" not in name:
-            matches = [candidate for candidate in named_guests if is_same_name(candidate.name, name)]
-            guest = matches[0] if len(matches) == 1 else None
+        guest = guest or _find_by_bare_name(named_guests, name)
         if guest is None:
             refusal = Refusal(
                 "No guest called “{words}” was found for {meeting}.", meeting=meeting, words=name
