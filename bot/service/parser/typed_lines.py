@@ -27,6 +27,7 @@ from bot.service.parser.command_lines import read_command_line
 from bot.service.parser.message import Message, prepare_message
 from bot.service.parser.nouns_and_verbs import read_noun_and_verb
 from bot.service.parser.numbered_polls import read_numbered_poll
+from bot.service.parser.numbered_texts import read_numbered_text
 from bot.service.parser.plain_updates import read_plain_update
 from bot.service.parser.sentences import read_sentence
 from bot.service.parser.short_answers import read_courtesy, read_short_answer, read_text_answer
@@ -93,6 +94,7 @@ def _read_special_line(message: Message) -> ParseResult | None:
         or _read_pasted_code(message.text)
         or read_new_question(message.line)  # “vote Shall we meet in Goma?”
         or read_request_for_vote(message.line)  # “start a vote on the fees”
+        or read_numbered_text(message)  # “decide 2 trucks are sold”
     )
 
 
