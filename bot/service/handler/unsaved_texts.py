@@ -45,13 +45,15 @@ def quote_unsaved_values(ctx: Context, reply: Reply) -> Reply:
         return reply
     if request.is_guess and reply.refused:  # `present` quotes the whole line instead, with `quote_request`
         return reply
-    quoted_reply = _quote_values(ctx, reply)
-    if reply.refused and quoted_reply != reply:
-        # The values may be a wrong reading of a typed line, so a refusal gives back all of it.
-        line = truncate_refused_line(request.args.line)
-        if line and not _may_have_secret(line, reply, ctx.command, ctx.l10n):
-            return quote_texts(reply, [_convert_line(ctx, line)], ctx.l10n)
-    return quoted_reply
+    reply_with_values = _quote_values(ctx, reply)
+    line = truncate_refused_line(request.args.line)
+    if not (reply.refused and line) or _may_have_secret(line, reply, ctx.command, ctx.l10n):
+        return reply_with_values
+    # The values may be a wrong reading of a typed line, so a refusal gives back all of it.
+    is_long = isinstance(reply.view, Card) and _find_quotable_line(request, reply, ctx.command, ctx.l10n)
+    if is_long or reply_with_values != reply:
+        return quote_texts(reply, [_convert_line(ctx, line)], ctx.l10n)
+    return reply
 
 
 def _convert_line(ctx: Context, line: str) -> str:
