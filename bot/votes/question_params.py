@@ -99,14 +99,16 @@ def is_group_name_in_question(ctx: Context, question: str) -> bool:
     For example, “Training needs?” is parsed as the group “Training” and the question “needs?”.
     """
     name = ctx.raw_values.get("group", "")
-    question_openers = ctx.l10n.vocabulary.words("asking", "yes or no")
+    vocabulary = ctx.l10n.vocabulary
+    first_words = split_normalised(question)[:1]
+    # “on” opens a question in French, but also goes on in “Training on Friday?”.
+    question_openers = vocabulary.words("asking", "yes or no") - vocabulary.words("small")
     # The name is capitalised, and the rest begins in lower case with a word that cannot open a question.
-    continues_sentence = (
-        name[:1].isupper()
-        and question[:1].islower()
-        and question_openers.isdisjoint(split_normalised(question)[:1])
-    )
-    if not continues_sentence:
+    continues_sentence = name[:1].isupper() and question_openers.isdisjoint(first_words)
+    is_one_of_two = not vocabulary.words("or").isdisjoint(first_words) and question.startswith(first_words)
+    if not (
+        name and question[:1].islower() and (continues_sentence or is_one_of_two)
+    ):  # “training or racing?”
         return False
     # If punctuation follows the name, as in “Training: needs?”, the name is not a part of the question.
     args = ctx.request.args

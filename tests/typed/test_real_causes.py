@@ -98,6 +98,7 @@ def test_a_request_asks_before_it_changes_anything(team: Office, line: str) -> N
     "line",
     [
         "decide We buy a kiln",
+        "role training Mia as lead",
         "announce training: We meet at ten",
         f"kudos {'to Lea and her team ' * 9}for the course",
     ],
@@ -138,3 +139,14 @@ def test_an_option_at_the_end_of_the_calendar_stays_text(team: Office) -> None:
     assert "9999-12-31 24:00" in read_view(
         slash(team, "Lea", "poll When? “9999-12-31 24:00” “No”").reply.view
     )
+
+
+@pytest.mark.parametrize("options", ["close early, open until 23:00", "morning, evening by Friday"])
+def test_a_deadline_that_may_end_the_last_option_gets_a_preview(team: Office, options: str) -> None:
+    assert slash(team, "Mia", f"poll Bar hours? {options}").reply.is_question
+    assert slash(team, "Mia", "poll Bar hours? early, late closes Friday").has_acted
+
+
+@pytest.mark.parametrize("question", ["Training on Friday?", "training or racing?"])
+def test_a_groups_name_stays_in_the_question_that_it_begins(team: Office, question: str) -> None:
+    assert question in read_view(slash(team, "Mia", f"poll {question}").reply.view)

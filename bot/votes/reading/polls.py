@@ -19,6 +19,7 @@ from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import MAX_OPTIONS_LENGTH
+from bot.domain.typed_words import split_normalised
 from bot.reading.commands import read_command
 from bot.reading.forms import FLAG_PREFIX, list_unknown_flags, read_as_form
 from bot.reading.intents import Intent, ParseResult
@@ -69,8 +70,19 @@ def preview_doubtful_poll(meaning: ParseResult, line: Line) -> ParseResult:
         is_clear = _list_quoted(line).issuperset([values["question"], *options.splitlines()])
     else:
         # This accepts a yes-or-no question, “A or B?”, and a question with a list of short options.
-        is_clear = is_unmistakable(line.ctx, values["question"])
+        is_clear = is_unmistakable(line.ctx, values["question"]) and not _may_cut_option(values, line)
     return replace(meaning, is_certain=is_clear and not _may_question_begin_with_group(meaning, values, line))
+
+
+def _may_cut_option(values: Mapping[str, str], line: Line) -> bool:
+    """Whether the deadline may be the end of the last option: “Bar? close early, open until 23:00”.
+
+    It is not if it follows the question mark, or the word “closes”.
+    """
+    if "closes" not in values or values["question"].endswith("?"):
+        return False
+    typed_words = split_normalised(line.ctx.request.args.line)  # `line` has “closes” in place of “until”
+    return line.ctx.list_spellings("keyword", "closes").isdisjoint(typed_words)
 
 
 def _may_question_begin_with_group(intent: Intent, values: Mapping[str, str], line: Line) -> bool:
