@@ -352,8 +352,10 @@ def find_draft_command(tx: Transaction, draft: Vote) -> tuple[str, str]:
 
 def has_joined_during(tx: Transaction, vote: Vote, member: Member) -> bool:
     """Whether the member joined the vote's group after it opened, and so has no place on its roll."""
-    starts = [m.since for m in tx.memberships.of_member(member.id) if m.group_id == vote.group_id]
-    if not starts or vote.opened_at is None or min(starts) < vote.opened_at:
+    memberships = [m for m in tx.memberships.of_member(member.id) if m.group_id == vote.group_id]
+    if not any(m.role is Role.REPRESENTATIVE for m in memberships):  # an observer has no place anyway
+        return False
+    if vote.opened_at is None or min(m.since for m in memberships) <= vote.opened_at:
         return False
     if vote.rule.body not in (Body.GROUP, Body.PERSONS) or member.organisation_id is None:
         return False
