@@ -6,7 +6,8 @@ from tests.scenarios.town import Town
 
 def test_a_delegate_reads_and_writes_spanish(stage: Town, platform: str) -> None:
     delegate, other = stage.delegate(platform, locale="es-419"), stage.delegate("slack")
-    assert "Le damos la bienvenida a Formación" in delegate.says("queremos unirnos a formación, por favor")
+    assert "¿Unirse a Formación?" in delegate.says("queremos unirnos a formación, por favor")
+    assert "Le damos la bienvenida a Formación" in delegate.presses("Unirse al grupo", "¿Unirse a Formación?")
     number = stage.opens("training", f"Shall we meet, {platform}?", other)
 
     asked = delegate.says("¿qué votaciones hay abiertas?")
