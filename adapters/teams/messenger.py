@@ -62,7 +62,6 @@ class TeamsMessenger:
         self._localizers = localizers
         self._now = now
         self._private_chat_ids = FIFOCache[IdentityKey, str](MAX_CACHED_CHATS)
-        self._tenants_without_targeting: set[str] = set()
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
         """Posts a card and returns its reference.
@@ -181,19 +180,13 @@ class TeamsMessenger:
         """Posts a message that only `user` sees in a channel or group chat.
 
         Returns whether Teams accepted it. `user` is the person's id for this bot. Some tenants do not support
-        targeted messages yet.
+        targeted messages yet. Their error is the same as for one bad message, so every message tries again.
         """
-        if not user or target.tenant in self._tenants_without_targeting:
+        if not user:
             return False
         path = f"{_build_activity_path(target.conversation)}?isTargetedActivity=true"
         try:
             await self._send_activity("POST", target, path, {**activity, "recipient": {"id": user}})
-        except ContentRejected as error:
-            # A “bad argument” means that the tenant lacks the feature. Other errors only concern this
-            # message.
-            if "Argument" in str(error):
-                self._tenants_without_targeting.add(target.tenant)
-            return False
         except Undelivered:
             return False
         return True
