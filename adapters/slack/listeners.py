@@ -31,6 +31,8 @@ OUR_ACTION_IDS = re.compile(f"^{ACTION_ID_PREFIX}")
 ANY_NAME = re.compile("")
 CHANNEL_CLOSED_EVENTS = re.compile("^(channel|group)_(archive|deleted|left)$")
 """The events after which we cannot write in a public or private channel."""
+CHANNEL_CONVERTED_SUBTYPES = ("channel_convert_to_private", "channel_convert_to_public")
+"""The messages with which Slack says that a channel has become private or public."""
 BUSY_RETRY_AFTER_SECONDS = 1.0
 
 
@@ -53,7 +55,7 @@ class Listeners:
         app.event("app_mention")(self._on_mention)
         app.event("member_joined_channel")(self._on_join)
         app.event("member_left_channel")(self._on_leave)
-        app.event(CHANNEL_CLOSED_EVENTS)(self._on_channel_closed)
+        app.event(CHANNEL_CLOSED_EVENTS)(self._on_channel_changed)
         app.event("user_change")(self._on_user_changed)
         app.event("channel_id_changed")(self._on_channel_moved)
         app.event("grid_migration_finished")(self._on_migration)
@@ -114,7 +116,10 @@ class Listeners:
 
     # Bolt acknowledges an event when its listener returns. After an error, Slack sends the event again.
 
-    async def _on_message(self, call: Call) -> None:
+    async def _on_message(self, event: Payload, call: Call) -> None:
+        if event.get("subtype") in CHANNEL_CONVERTED_SUBTYPES:
+            await self._on_channel_changed(event, call)
+            return
         if removal := await call.read(events.read_file_removal):
             await self._handlers.answer_message(call.workspace, removal)
         if message := await call.read(events.read_message):
@@ -141,7 +146,7 @@ class Listeners:
             call.workspace, identifier_at(event, "channel"), departed_users
         )
 
-    async def _on_channel_closed(self, event: Payload, call: Call) -> None:
+    async def _on_channel_changed(self, event: Payload, call: Call) -> None:
         call.has_listener = True
         await self._handlers.mark_channel_for_check(call.workspace, identifier_at(event, "channel"))
 
