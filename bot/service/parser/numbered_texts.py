@@ -21,6 +21,8 @@ def read_numbered_text(message: Message) -> Intent | None:
     word, args = split_command(line.text)
     if line.attempt is None or len(args.tokens) < 2 or args.is_quoted(0) or args.is_quoted(1):
         return None
+    if args.follows_colon:  # all of it is the text anyway
+        return None
     if not (_NUMBER.fullmatch(args.raw_token(0).strip()) and args.tokens[1][:1].islower()):
         return None
     command, _ = line.fitter.registry.resolve(word, Args())
