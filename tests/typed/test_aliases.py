@@ -77,7 +77,11 @@ def test_a_new_word_reaches_the_same_command_as_the_old_one(
     typed, before = slash(team, name, line), slash(team, name, old)
 
     assert typed.command == before.command == command
-    assert read_view(typed.reply.view) == read_view(before.reply.view)
+    # A refusal quotes each line as it was typed.
+    shown, shown_before = (
+        re.sub(r"You wrote:\n.*\n?", "", read_view(one.reply.view)) for one in (typed, before)
+    )
+    assert shown == shown_before
 
 
 def test_undo_asks_about_the_latest_update_or_poll(club: ChatClub) -> None:
