@@ -235,7 +235,8 @@ def _email_spells_both(address: str, left: str, right: str) -> bool:
 
     For “Lucía” and “Gómez Ruiz”, lucia.gomez@, gomez.lucia@ and lgomez@ are, but lucia@ is not.
     """
-    left_words, right_words = _list_words(left), _list_words(right)
+    left_words = _list_words(left)
+    right_words = _list_words(right)
     if not (left_words and right_words and set(left_words).isdisjoint(right_words)):
         return False
     left_forms, right_forms = ({words[0], "".join(words)} for words in (left_words, right_words))

@@ -87,7 +87,8 @@ def _may_cut_option(values: Mapping[str, str], line: Line) -> bool:
 
 def _may_question_begin_with_group(intent: Intent, values: Mapping[str, str], line: Line) -> bool:
     """Whether the group's name may be the question's first word: “poll training needs?”."""
-    group, question = values.get("group", ""), values["question"]
+    group = values.get("group", "")
+    question = values["question"]
     if intent.command != "poll" or not group or question in _list_quoted(line):
         return False
     return group[0].isupper() or question[0].islower()
