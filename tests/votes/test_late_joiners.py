@@ -1,4 +1,4 @@
-"""Somebody who joins during a vote is told that it opened before they joined."""
+"""A member who joins during a vote learns why they cannot take part in it."""
 
 from collections.abc import Iterator
 from datetime import timedelta
