@@ -393,7 +393,7 @@ def _find_wake_time(rendering: Rendering, sources: Collection[Source], now: date
 def _read_rendering(row: Any, now: datetime) -> Rendering:  # noqa: ANN401 - a row
     message: PostedSlot | SentMessage
     if row.slot_id:
-        message = PostedSlot(row.slot_id, row.slot_key, tuple(row.languages))
+        message = PostedSlot(row.slot_id, row.conversation_id, row.slot_key, tuple(row.languages))
     else:
         connection = Platform(row.platform), row.tenant
         message = SentMessage(row.number, row.sent_to, row.reference, connection, (read_prompt(row),))
@@ -476,6 +476,7 @@ def _select_due() -> Select[Any]:
         deliveries,
         MESSAGE_NUMBER.label("number"),
         slots.c.key.label("slot_key"),
+        slots.c.conversation_id,
         conversations.c.languages,
     )
     joined = drawings.outerjoin(deliveries).outerjoin(slots).outerjoin(conversations)

@@ -15,6 +15,7 @@ from sqlalchemy import Select, Text, cast, literal, select, type_coerce, update
 
 from bot.domain.keys import Key
 from bot.ports.record import Entry, Quote, Witness
+from bot.ports.viewers import EVERYTHING
 from store.hash_tree import extend_edge, node_hash, root_hash
 from store.schema.record import IS_ERASURE, IS_NUMBERED, IS_UNNUMBERED, events, quotes, tree, witnesses
 from store.schema.types import Id
@@ -123,6 +124,8 @@ class Record(Subject):
         leaves = select(events.c.leaf).where(events.c.number.between(first, first + size - 1), IS_NUMBERED)
         # The tree's right edge: the roots of its complete subtrees, largest first.
         edge: list[bytes] = []
-        for index, row in enumerate(self._sql.execute(leaves.order_by(events.c.number))):
+        with self._sql.viewing.viewed_by(EVERYTHING):  # a hash reveals nothing, and none may be missing
+            rows = self._sql.execute(leaves.order_by(events.c.number))
+        for index, row in enumerate(rows):
             edge = extend_edge(edge, index, bytes.fromhex(row.leaf))
         return root_hash(edge)

@@ -24,6 +24,8 @@ from bot.phrases import Localizers
 from bot.ports import Address, ConnectionBroken, Messenger, Store, Transaction, Undelivered
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.requests import ConversationKey
 from bot.views import Card
 
@@ -142,13 +144,15 @@ class InstallationManager:
             l10n = self.localizers(tx.community.languages[0]).fit(tx.community)
             return new_installation, render_greeting(tx, grant.name, is_admitted=is_admitted, l10n=l10n)
 
-        installation, greeting = await self.store.run(record)
+        installation, greeting = await self.store.run(viewed_by(EVERYTHING, record))
         await self.refresh()
         await self._greet(installation, greeting)
         return installation
 
     async def _record_removal(self, platform: Platform, tenant: str, at: datetime) -> None:
-        await self.store.run(lambda tx: workspaces.record_removal(tx, (platform, tenant), at))
+        await self.store.run(
+            viewed_by(EVERYTHING, lambda tx: workspaces.record_removal(tx, (platform, tenant), at))
+        )
         await self.refresh()
 
     async def refresh(self) -> None:

@@ -41,6 +41,7 @@ from adapters.web.visits import LANGUAGE_COOKIE, Visit, choose_visitor_language,
 from bot.domain.people.people import Platform
 from bot.facts.meetings import list_coming_meetings
 from bot.ports import Transaction
+from bot.ports.viewers import COMMON
 
 
 class Demo:
@@ -100,7 +101,7 @@ class Demo:
         tour = self._tour
         chats = self.stage.chats
         version = str(chats.version) if has_stopped else "moving"
-        progress = await site.store.read(lambda tx: read_progress(tx, tour, visit, site.url))
+        progress = await site.read(visit.viewer, lambda tx: read_progress(tx, tour, visit, site.url))
         task = progress.task if has_stopped else None
         panes = [
             await build_tour_pane(chats, tour.list_chats(persona), tour.chosen_chats.get(persona), task)
@@ -262,7 +263,7 @@ class Demo:
         def should_stop() -> bool:
             return target == "prompt" and stage.chats.message_count > posted_before
 
-        if end := await site.store.read(finders[target]):
+        if end := await site.read(COMMON, finders[target]):
             stage.start_moving(lambda: stage.move_clock(end, should_stop))
         return site.redirect(f"/demo/stepping?{urlencode({'to': form.get('from', '')})}")
 

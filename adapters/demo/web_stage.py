@@ -41,7 +41,6 @@ class RewindingStore(Store, Protocol):
 class WebStage(Stage):
     """A stage whose messages look as they do in Slack and Teams."""
 
-    store: RewindingStore
     has_tour = True
 
     def __init__(
@@ -49,6 +48,7 @@ class WebStage(Stage):
     ) -> None:
         self.chats = Chats(story, dispatch, localizers, clock.now)
         super().__init__(story, store, dispatch, clock, self.chats)
+        self._rewinding_store = store
         self._moving: asyncio.Task[None] | None = None
         self.move_lock = asyncio.Lock()
         """Held by anything that may move the clock, so that no scene is played twice."""
@@ -64,7 +64,7 @@ class WebStage(Stage):
         else:
             # `open` plays the story. It ends with `move_clock`, so the state is saved in the store too.
             await self.open(jobs)
-            self.store.save_beginning()
+            self._rewinding_store.save_beginning()
         try:
             yield
         finally:
@@ -97,7 +97,7 @@ class WebStage(Stage):
         scheduled job runs while `tick_lock` is held.
         """
         async with self.tick_lock:
-            self.store.rewind()
+            self._rewinding_store.rewind()
             self._clock.offset += self.story.visitor_arrives_at - self.now
             await self._resume()
 

@@ -45,6 +45,8 @@ from bot.files import downloads
 from bot.files.downloads import FileDownloader
 from bot.phrases import Localizers
 from bot.ports import Store
+from bot.ports.viewed_store import ViewedStore
+from bot.ports.viewers import EVERYTHING
 from bot.sending import RetryingStore, Sender
 from bot.service.all_commands import all_commands
 from bot.service.dispatch import Dispatch, Dispatcher
@@ -82,7 +84,7 @@ async def open_application(
     scheduler = Scheduler()
     async with AsyncExitStack() as stack:
         store = await stack.enter_async_context(open_checked_store(settings, clock, is_demo=bool(tour)))
-        await RetryingStore(store).run(  # another replica may be starting too
+        await RetryingStore(ViewedStore(store, EVERYTHING)).run(  # another replica may be starting too
             lambda tx: set_up_community(tx, settings, localizers, url, key_folder.signer.public_key)
         )
 

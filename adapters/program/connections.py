@@ -32,6 +32,8 @@ from bot.domain.people.people import Platform
 from bot.phrases import Localizers
 from bot.ports import Store
 from bot.ports.messenger import EMAIL_CONNECTION, Connection
+from bot.ports.viewed_store import ViewedStore
+from bot.ports.viewers import EVERYTHING
 from bot.service.dispatch import Dispatch
 
 
@@ -95,7 +97,7 @@ async def open_platforms(
     for chat in CHAT_PLATFORMS:
         if credentials := settings.connections(chat):
             # With `changes` the adapter stores what the platform reports, such as a channel's new id.
-            changes = PlatformChanges(store, chat.platform)
+            changes = PlatformChanges(ViewedStore(store, EVERYTHING), chat.platform)
             app = await stack.enter_async_context(
                 chat.serve(credentials, dispatch, localizers, limits, clock, changes)
             )

@@ -14,6 +14,8 @@ from adapters.formats import community
 from adapters.program import highwater
 from adapters.program.settings import Settings
 from bot.ports import Store, Transaction
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.votes.restoring import RestoreSummary
 from store import open_store
 
@@ -68,7 +70,7 @@ async def open_checked_store(
 async def run_in_store[T](settings: Settings, work: Callable[[Transaction], T]) -> T:
     """Opens the store, runs `work` in one write transaction, and closes the store."""
     async with open_checked_store(settings, Clock()) as store:
-        return await store.run(work)
+        return await store.run(viewed_by(EVERYTHING, work))
 
 
 async def read_from_store[T](settings: Settings, work: Callable[[Transaction], T]) -> T:
@@ -77,7 +79,7 @@ async def read_from_store[T](settings: Settings, work: Callable[[Transaction], T
         settings.database, parse=community.read_stored_community, clock=Clock().apply_offset, read_only=True
     )
     try:
-        return await store.read(work)
+        return await store.read(viewed_by(EVERYTHING, work))
     finally:
         await store.close()
 

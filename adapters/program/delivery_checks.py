@@ -31,6 +31,8 @@ from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text
 from bot.home.commands.trial import is_trial_answered
 from bot.ports import Store, Transaction, Undelivered
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import COMMON
 from bot.requests import Reply, Request
 from bot.service.diagnosis.findings import Diagnosis, Finding, Problem, Success
 from bot.service.diagnosis.probes import ProbeMessage, prepare_probes
@@ -150,7 +152,9 @@ async def _send_probes(
 
     A failure is added to `report`, unless `diagnosis` already says that the platform's connection is broken.
     """
-    probes = await store.read(lambda tx: prepare_probes(tx, secretary, load_localizers(), settings.url))
+    probes = await store.read(
+        viewed_by(COMMON, lambda tx: prepare_probes(tx, secretary, load_localizers(), settings.url))
+    )
     # `about` begins with the platform, as in "teams:APP_ID" or "mail".
     broken_platforms = {
         problem.about.partition(":")[0] for problem in diagnosis.problems if problem.code == "connection"

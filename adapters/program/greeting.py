@@ -8,6 +8,8 @@ from adapters.program.settings import Settings
 from bot.domain.instants import to_local
 from bot.people.start_codes import has_secretary_in_chat
 from bot.ports import Store, Transaction
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import COMMON
 from bot.service.diagnosis.findings import Success
 
 log = logging.getLogger("plenary")
@@ -30,7 +32,9 @@ async def greet_operator(store: Store, settings: Settings, listen_url: str) -> N
     used_chats, unused_platforms = _split_platforms(settings)
     if unused_platforms:
         log.info("Not set up: %s.", ", ".join(unused_platforms))
-    next_step = await store.read(lambda tx: _describe_next_step(tx, used_chats, settings.url or listen_url))
+    next_step = await store.read(
+        viewed_by(COMMON, lambda tx: _describe_next_step(tx, used_chats, settings.url or listen_url))
+    )
     log.info("%s", next_step)
     log.info("Keep this window open. Stop Plenary with Ctrl+C.")
 

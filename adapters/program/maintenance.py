@@ -37,6 +37,8 @@ from bot.people import founding, organisation_import
 from bot.people.erasure import ErasureForecast, forecast_erasures
 from bot.people.identity_rules import issue_operator_code
 from bot.ports import Transaction
+from bot.ports.viewed_store import ViewedStore, viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis.findings import Diagnosis
 from bot.votes.restoring import RestoreSummary, begin_epoch
@@ -231,7 +233,8 @@ async def _import_list(
         organisation_import.apply_import_plan(tx, plan, actor_id=None)
         return parsed_list, plan
 
-    async with open_checked_store(settings, Clock()) as store:
+    async with open_checked_store(settings, Clock()) as opened_store:
+        store = ViewedStore(opened_store, EVERYTHING)
         await store.run(lambda tx: _ensure_community(tx, settings))
         parsed_list, plan = await store.read(lambda tx: plan_list_import(tx, file.text, options))
         if options.is_dry_run:
@@ -247,6 +250,6 @@ async def _begin_epoch(settings: Settings) -> RestoreSummary:
     backup contains.
     """
     async with open_checked_store(settings, Clock(), is_restoring=True) as store:
-        restored = await store.run(begin_epoch)
+        restored = await store.run(viewed_by(EVERYTHING, begin_epoch))
         await highwater.repeat_erasures(store, settings.keys_folder)
         return restored

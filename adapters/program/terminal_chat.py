@@ -29,6 +29,8 @@ from adapters.terminal.script import ScriptScreen
 from adapters.terminal.shell import Shell
 from adapters.text.catalogues import list_shipped_languages, load_localizers
 from bot.domain.people.people import Platform
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.sending import RetryingStore, Sender
 from bot.service.all_commands import all_commands
 from bot.service.dispatch import Dispatcher
@@ -91,8 +93,11 @@ async def chat(story: Story, folder: Path, screen: Screen, *, should_greet: bool
         label = localizers(story.newcomer.language).words("Preparing the demo")
         with progress.track(label, story.visitor_arrives_at):
             await store.run(
-                lambda tx: set_up_community(
-                    tx, settings, localizers, PLACEHOLDER_URL, key_folder.signer.public_key
+                viewed_by(
+                    EVERYTHING,
+                    lambda tx: set_up_community(
+                        tx, settings, localizers, PLACEHOLDER_URL, key_folder.signer.public_key
+                    ),
                 )
             )
             # This plays the story, and calls `tick` to do the work that is due as the clock moves.

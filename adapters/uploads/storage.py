@@ -29,6 +29,8 @@ from adapters.uploads.recognition import HEAD_BYTES, check_head
 from bot.domain.files import KILOBYTE, MAX_FILE_BYTES, MEGABYTE, FileProblem, StoredFile
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.files import ByteStream, FileNotKept
+from bot.ports.viewed_store import ViewedStore
+from bot.ports.viewers import EVERYTHING
 from bot.sending import RetryingStore
 
 CHUNK_BYTES = 256 * KILOBYTE
@@ -58,8 +60,9 @@ class DatabaseFiles:
     """
 
     def __init__(self, store: Store, quota: int, folder: Path | None = None) -> None:
-        self._store = store
-        self._retrying_store = RetryingStore(store)
+        # The callers check who may read a file. A hidden file counts for the quota, and is no leftover.
+        self._store = ViewedStore(store, EVERYTHING)
+        self._retrying_store = RetryingStore(self._store)
         self._quota = quota
         self._folder = folder
         self._spool_folder = folder if folder and os.access(folder, os.W_OK) else None

@@ -61,6 +61,8 @@ from adapters.web.site import PAGE_RATE_LIMIT, BoardVisibility, Demo, NoSuchPage
 from adapters.web.slow_lane import SlowLane
 from bot.phrases import Localizers
 from bot.ports import Store
+from bot.ports.viewed_store import ViewedStore
+from bot.ports.viewers import COMMON
 from bot.service.dispatch import Dispatch
 from bot.service.messages.button_check import FindRefusedButtons
 
@@ -112,7 +114,7 @@ class WebApp:
         site = Site(
             store=retrying_store,
             # The queue in which expensive pages are built one at a time.
-            slow_lane=SlowLane(retrying_store),
+            slow_lane=SlowLane(RetryingPageStore(ViewedStore(store, COMMON))),
             dispatch=retry_requests(dispatch),
             localizers=localizers,
             url=url,

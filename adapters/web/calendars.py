@@ -25,6 +25,7 @@ from bot.domain.policy import Action, is_allowed
 from bot.groups.cards import calls
 from bot.meetings.cards import calendar_feeds
 from bot.ports import Transaction
+from bot.ports.viewers import COMMON, MemberViewer
 
 _MAX_AGE_SECONDS = 900
 """How long calendar programs may reuse a feed."""
@@ -39,13 +40,15 @@ def routes(site: Site) -> list[Route]:
         visit = await site.start_visit(request)
         # The board is the site's overview page. Unless it is switched off, anybody may get meeting times.
         is_visible = site.board_visibility != "off"
-        feed = await site.read_or_404(lambda tx: _build_public_feed(tx, site, visit) if is_visible else None)
+        feed = await site.read_or_404(
+            visit.viewer, lambda tx: _build_public_feed(tx, site, visit) if is_visible else None
+        )
         return _send_feed(request, feed, "public")
 
     async def serve_personal_feed(request: HttpRequest) -> Response:
         await site.start_visit(request)  # applies the rate limit
         token = request.path_params["token"]
-        feed = await site.read_or_404(lambda tx: _build_personal_feed(tx, site, token))
+        feed = await site.read_or_404(COMMON, lambda tx: _build_personal_feed(tx, site, token))
         return _send_feed(request, feed, "private")
 
     async def serve_meeting_or_session(
@@ -55,7 +58,9 @@ def routes(site: Site) -> list[Route]:
         number = request.path_params["number"]
         is_signed_in = visit.session is not None
         is_visible = is_signed_in or site.board_visibility != "off"
-        feed = await site.read_or_404(lambda tx: build(tx, number, visit) if is_visible else None)
+        feed = await site.read_or_404(
+            visit.viewer, lambda tx: build(tx, number, visit) if is_visible else None
+        )
         return _send_feed(request, feed, "private")
 
     async def serve_call(request: HttpRequest) -> Response:
@@ -63,7 +68,7 @@ def routes(site: Site) -> list[Route]:
         number = request.path_params["number"]
         if not visit.is_confirmed:
             return site.deny_access(request, visit)
-        feed = await site.read_or_404(lambda tx: _build_call(tx, number, visit))
+        feed = await site.read_or_404(visit.viewer, lambda tx: _build_call(tx, number, visit))
         return _send_feed(request, feed, "private")
 
     return [
@@ -92,6 +97,7 @@ def _build_personal_feed(tx: Transaction, site: Site, token: str) -> Feed | None
     if member_id is None:
         return None
     member = tx.people.member(member_id)
+    tx.set_viewer(MemberViewer(member.id))
     is_confirmed = any(
         _is_confirmed(tx, member, identity.key) for identity in tx.accounts.of_member(member.id)
     )

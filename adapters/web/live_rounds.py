@@ -27,6 +27,7 @@ from adapters.web.visits import Visit
 from bot.domain.expecting import expect
 from bot.facts.page_parts import render_or_default
 from bot.ports import Transaction
+from bot.ports.viewers import EVERYTHING
 
 FREQUENT_EVENT_KINDS = frozenset({"checked-in", "registered", "ballot-cast"})
 """The logged events that everybody at a meeting causes: a check-in, a sign-up and a ballot.
@@ -91,7 +92,8 @@ def _find_acting_organisations(tx: Transaction, previous_size: int, size: int) -
     new_event_count = size - previous_size
     if new_event_count < 0 or new_event_count > MAX_EVENTS_PER_ROUND:
         return None
-    events = tx.log.list_numbered(previous_size)
+    with tx.viewed_by(EVERYTHING):  # this only decides which pages to render again
+        events = tx.log.list_numbered(previous_size)
     if any(event.kind not in FREQUENT_EVENT_KINDS for event in events):
         return None
     return {tx.people.member(event.actor_id).organisation_id for event in events if event.actor_id}
@@ -116,6 +118,7 @@ def _build_page_update(
     current_session = visit.session if needs_refresh else session.find(tx, visit.token)
     if not visit.is_confirmed or current_session is None:
         return None
+    tx.set_viewer(visit.viewer)
     state = page.refresh(tx, visit, page.state) if needs_refresh else page.state
     if state is None:
         return None

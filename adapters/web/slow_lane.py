@@ -1,6 +1,7 @@
 """A queue that builds expensive pages one at a time, so that threads stay free for ballots and commands.
 
-Minutes and briefings are such pages. Readers who wait for the same value share one read.
+Minutes and briefings are such pages. Readers who wait for the same value share one read, so its store
+must have the common viewer.
 """
 
 import asyncio

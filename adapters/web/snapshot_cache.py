@@ -15,9 +15,12 @@ _CACHES: WeakKeyDictionary[Transaction, dict[Hashable, Any]] = WeakKeyDictionary
 def build_once[**P, T](
     tx: Transaction, build: Callable[Concatenate[Transaction, P], T], *args: P.args, **kwargs: P.kwargs
 ) -> T:
-    """Returns `build(tx, …)`. On a snapshot, it is built once for equal arguments, so do not mutate it."""
+    """Returns `build(tx, …)`. Do not mutate it.
+
+    On a snapshot, it is built once for equal arguments and for viewers who see the same groups.
+    """
     cache = _CACHES.setdefault(tx, {}) if tx.is_snapshot else {}
-    key = (build, args, *kwargs.items())
+    key = (build, tx.find_hidden_groups(), args, *kwargs.items())
     if key not in cache:
         cache[key] = build(tx, *args, **kwargs)
     value: T = cache[key]

@@ -31,6 +31,8 @@ from bot.domain.files import (
 from bot.home.commands.files import ADD_FILE_COMMAND
 from bot.ports import Transaction
 from bot.ports.files import FileNotKept
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.requests import FILE_IDS_FIELD, Args, Reply
 
 MAX_UPLOADS_PER_MEMBER = 3
@@ -106,7 +108,7 @@ class Upload:
             await self.site.file_storage.save(file, body.read_content())
         except FileNotKept as error:
             return self._build_rejected_file(name, error.problem)
-        return await self.site.read_or_404(lambda tx: tx.files.get(file.id))
+        return await self.site.read_or_404(self.visit.viewer, lambda tx: tx.files.get(file.id))
 
     def _build_rejected_file(self, name: str, problem: FileProblem) -> StoredFile:
         """Returns a placeholder for a rejected file. It has the id 0, and no row in the database."""
@@ -134,7 +136,7 @@ class Upload:
         return None
 
     async def _list_attached(self) -> Sequence[StoredFile]:
-        return await self.site.store.read(lambda tx: tx.files.list_attached(self.subject.key))
+        return await self.site.read(self.visit.viewer, lambda tx: tx.files.list_attached(self.subject.key))
 
     def _drop_duplicates_and_excess(self, attached: Sequence[StoredFile]) -> None:
         """Moves files whose content is already attached to `duplicates`, and rejects any over the limit."""
@@ -164,7 +166,7 @@ class Upload:
                     tx.files.delete(file_id)
 
         if self._added_ids:
-            await self.site.store.run(delete)
+            await self.site.store.run(viewed_by(EVERYTHING, delete))  # a file may be attached to anything
 
 
 async def predict_problems(body: MultipartBody) -> list[FileProblem | None]:

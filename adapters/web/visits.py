@@ -21,6 +21,7 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.ports.viewers import COMMON, MemberViewer, Viewer
 from bot.requests import Args, Hints, Request
 from bot.views import Spans, Strong
 
@@ -90,6 +91,10 @@ class Visit:
     @property
     def reader(self) -> Reader:
         return Reader(self.l10n, self.zone, self.now)
+
+    @property
+    def viewer(self) -> Viewer:
+        return MemberViewer(self.member.id) if self.member else COMMON
 
     @property
     def audience(self) -> Audience:

@@ -15,6 +15,8 @@ from bot.files.notices import FileNotStored
 from bot.ports import Store, Transaction, Undelivered
 from bot.ports.files import DueDownload, FileNotKept, FileSource, FileStorage
 from bot.ports.messenger import Connection
+from bot.ports.viewed_store import ViewedStore
+from bot.ports.viewers import EVERYTHING
 from bot.sending import RetryingStore, log_failure
 
 log = logging.getLogger("plenary.files")
@@ -35,7 +37,7 @@ class FileDownloader:
     def __init__(
         self, store: Store, storage: FileStorage, find_messenger: Callable[[Connection], object]
     ) -> None:
-        self._store = RetryingStore(store)
+        self._store = RetryingStore(ViewedStore(store, EVERYTHING))
         self._storage = storage
         self._find_messenger = find_messenger
         self._slots = asyncio.Semaphore(MAX_PARALLEL_DOWNLOADS)

@@ -33,6 +33,7 @@ from bot.people.cards.account_changes import ChangeAsked
 from bot.people.cards.claims import ClaimMade
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.ports.viewers import MemberViewer
 from bot.prompts.all_kinds import MESSAGE_KINDS, REMINDER_KINDS
 from bot.prompts.cards.reminders import merge_cards
 from bot.views import Card
@@ -107,7 +108,8 @@ def render_prompt(
     if not may_read(tx, prompt, member):
         return None
     ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url, can_send_email=can_send_email)
-    return _render_unless_gone(partial(load_notification(prompt).render, ctx))
+    with tx.viewed_by(MemberViewer(member.id)):
+        return _render_unless_gone(partial(load_notification(prompt).render, ctx))
 
 
 def _render_unless_gone(render: Callable[[], Card | None]) -> Card | None:
@@ -129,7 +131,8 @@ def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer)
     if not may_read(tx, prompt, member):
         return fallback
     ctx = RenderContext.from_prompt(tx, prompt, member, l10n)
-    return render_or_default(lambda: load_notification(prompt).name_topic(ctx), fallback)
+    with tx.viewed_by(MemberViewer(member.id)):
+        return render_or_default(lambda: load_notification(prompt).name_topic(ctx), fallback)
 
 
 def render_expired_prompt(
@@ -140,7 +143,8 @@ def render_expired_prompt(
         return None
     ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url)
     render = partial(_render_unless_gone, lambda: load_notification(prompt).render_expired(ctx))
-    return render_or_default(render, fallback=None)
+    with tx.viewed_by(MemberViewer(member.id)):
+        return render_or_default(render, fallback=None)
 
 
 def adapt_for_mail(

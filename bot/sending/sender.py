@@ -18,6 +18,8 @@ from bot import ports
 from bot.domain.people.people import IdentityKey
 from bot.ports.messenger import Connection, MessengerCall
 from bot.ports.timers import TimerKind
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.requests import ConversationKey
 from bot.sending.rate_limits import CallBudgets
 from bot.sending.retrying_store import RetryingStore
@@ -146,7 +148,7 @@ class Sender:
         else:
             self._last_success_at[outgoing.address.connection] = self.monotonic()
             self._forbidden_since.pop(_find_reader_key(outgoing), None)
-            await self.store.run(lambda tx: _note_success(tx, outgoing, reference))
+            await self.store.run(viewed_by(EVERYTHING, lambda tx: _note_success(tx, outgoing, reference)))
 
     async def _deliver(self, messenger: ports.Messenger, outgoing: OutgoingMessage, start_by: float) -> str:
         """Edits or posts the message, and returns the platform's reference to it.
@@ -194,7 +196,7 @@ class Sender:
         """
         level = logging.ERROR if isinstance(refused, ports.ContentRejected) else logging.WARNING
         log.log(level, "a message was refused", extra={"reason": str(refused)[:200]})
-        await self.store.run(lambda tx: outgoing.on_refused(tx, refused))
+        await self.store.run(viewed_by(EVERYTHING, lambda tx: outgoing.on_refused(tx, refused)))
 
     async def _handle_forbidden(self, outgoing: OutgoingMessage, forbidden: ports.Forbidden) -> None:
         """Finds out whether a rule of the platform blocks only this reader or the whole connection.

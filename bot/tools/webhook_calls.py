@@ -15,6 +15,8 @@ from bot.domain.keys import split_key
 from bot.domain.tools.webhooks import TOPIC_BY_EVENT, WebhookFailure, WebhookTopic, schedule_retry
 from bot.domain.votes.endorsements import gives_endorsement
 from bot.ports import Store, Transaction
+from bot.ports.viewed_store import ViewedStore
+from bot.ports.viewers import COMMON
 from bot.ports.webhooks import WebhookCall, WebhookCaller, WebhookCallFailed
 from bot.sending import RetryingStore, log_failure
 
@@ -39,6 +41,7 @@ class WebhookSender:
     """The sending task of each webhook, by the webhook's id."""
 
     def __post_init__(self) -> None:
+        self.store = ViewedStore(self.store, COMMON)
         self._retrying = RetryingStore(self.store)
 
     async def round(self) -> None:

@@ -59,12 +59,14 @@ groups = table(
     instant_column("founded_at"),
     Column("last_entry", Json),
     Column("changes", Json),
+    Column("is_private", Flag, nullable=False, server_default="0"),
     UniqueConstraint("slug"),
 )
 """Groups. Their names are in the community file, or in `proposals`.
 
 - `last_entry` has the names of a closed group that the community file no longer contains.
 - `changes` has the `names` and the `purpose` that a secretary has given the group later, if any.
+- `is_private` says that only its members read its content; see `store.schema.privacy`.
 """
 
 proposals = table(

@@ -21,14 +21,18 @@ from typing import Any, cast
 from sqlalchemy import BindParameter, Dialect
 from sqlalchemy.sql import ClauseElement
 from sqlalchemy.sql.compiler import SQLCompiler
-from sqlalchemy.sql.selectable import ReturnsRows
+from sqlalchemy.sql.selectable import ReturnsRows, SelectBase
 
+from bot.ports.viewers import HiddenGroups
 from store.schema import metadata
+from store.statements.gate import Gated, names_gated_table
 
 StatementBuilder = Callable[[], ClauseElement]
 """A function that always builds the same statement, with named `bindparam`s."""
 Converter = Callable[[Any], Any]
 """Converts one value for the database, or from it."""
+MAX_GATED_STATEMENTS = 4096
+"""A query is compiled once for each set of hidden groups, and members differ in those."""
 
 
 @lru_cache(4096)
@@ -47,12 +51,14 @@ class Prepared:
     execution.
     """
 
-    def __init__(self, statement: ClauseElement, dialect: Dialect) -> None:
-        compiled = statement.compile(dialect=dialect)
+    def __init__(self, statement: ClauseElement, dialect: Dialect, hidden: HiddenGroups = ()) -> None:
+        compiled = (Gated(statement, hidden) if hidden else statement).compile(dialect=dialect)
         if not isinstance(compiled, SQLCompiler):
             raise TypeError(f"not a statement: {compiled}")
         self.text = str(compiled)
         self.tables = list_tables(self.text)
+        self.is_gated = isinstance(statement, SelectBase) and names_gated_table(compiled)
+        """Whether it is a query that reads the content of groups."""
         # SQLite's driver takes the parameters by position, and PostgreSQL's takes them by name.
         names = list((compiled.positiontup if compiled.positional else compiled.params) or ())
         # A value that is written in the statement, such as the 1 in `attempts + 1`, is also a parameter.
@@ -114,6 +120,11 @@ class StatementCache(dict[StatementBuilder, Prepared]):
     def __init__(self, dialect: Dialect) -> None:
         super().__init__()
         self._dialect = dialect
+        self.compile_gated = lru_cache(MAX_GATED_STATEMENTS)(self._compile_gated)
+        """Returns a query without the content of some groups."""
+
+    def _compile_gated(self, build: StatementBuilder, hidden: HiddenGroups) -> Prepared:
+        return Prepared(build(), self._dialect, hidden)
 
     def __missing__(self, build: StatementBuilder) -> Prepared:
         """Compiles a statement. If two threads do so at once, either result is right."""

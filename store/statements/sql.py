@@ -5,6 +5,9 @@ statement, which is compiled once (see `store.statements.prepared`). Most others
 
 The tracking keeps sent messages up to date. The tables that a card has read are its "sources". The tables
 that a transaction has written go into the write log, and the cards that have read them are rendered again.
+
+Every query passes `_query` or `execute`, which leave out the groups that are hidden from the viewer; see
+`store.statements.gate`.
 """
 
 from collections import defaultdict
@@ -27,7 +30,9 @@ from sqlalchemy import (
 from sqlalchemy.ext.compiler import compiles
 
 from bot.ports import WouldWrite
+from bot.ports.viewers import HiddenGroups
 from store.schema.types import Instant
+from store.statements.gate import Gated, names_gated_table
 from store.statements.prepared import StatementBuilder, StatementCache, list_tables
 from store.statements.queries import (
     build_insert,
@@ -40,6 +45,7 @@ from store.statements.queries import (
     prepare_list,
     update_row,
 )
+from store.statements.viewing import Viewing
 from store.statements.watched_time import unwatch_time, watch_time
 
 Clock = Callable[[datetime], datetime]
@@ -108,6 +114,19 @@ class Sql:
         """The results of `read_cached`, each with its sources."""
         self._preloaded: dict[StatementBuilder, Mapping[Any, list[Any]]] = {}
         """The rows that `preload` has read, by query and then by the value of its parameter."""
+        self.viewing = Viewing(self._cursor, statements)
+        self._gated_keys: set[Hashable] = set()
+        """The keys of `read_cached` whose results depend on the viewer."""
+
+    def find_hidden_groups(self) -> HiddenGroups:
+        """Returns the groups that are hidden from the viewer, or raises `NoViewer`."""
+        hidden = self.viewing.require_hidden()
+        self.sources |= hidden.sources
+        return hidden.group_ids
+
+    def _note_written(self, table_name: str) -> None:
+        self.written_tables.add(table_name)
+        self.viewing.note_written(table_name)
 
     @property
     def now(self) -> datetime:
@@ -167,6 +186,8 @@ class Sql:
     def _query(self, build: StatementBuilder, values: Mapping[str, Any]) -> list[Any]:
         prepared = self._statements[build]
         self.sources.update(prepared.tables)
+        if prepared.is_gated and (hidden := self.find_hidden_groups()):
+            prepared = self._statements.compile_gated(build, hidden)
         return prepared.decode_rows(
             self._cursor.execute(prepared.text, prepared.parameters(values)).fetchall()
         )
@@ -187,14 +208,20 @@ class Sql:
         """Returns the result of `read`, and caches it under `key` until this transaction writes something.
 
         On PostgreSQL only a snapshot caches. A transaction that may write must see what others have committed
-        in the meantime.
+        in the meantime. The content of groups is shared only by viewers who see the same groups.
         """
         if self.is_postgres and not self.snapshot:
             return read()
-        if key not in self._cache:
-            self._cache[key] = self.trace(read)
+        cache_key = (key, self.find_hidden_groups()) if key in self._gated_keys else key
+        if cache_key not in self._cache:
+            use_count = self.viewing.use_count
+            result = self.trace(read)
+            if self.viewing.use_count != use_count:
+                self._gated_keys.add(key)
+                cache_key = (key, self.find_hidden_groups())
+            self._cache[cache_key] = result
         value: T
-        value, sources = self._cache[key]
+        value, sources = self._cache[cache_key]
         self.sources |= sources
         return value
 
@@ -272,14 +299,14 @@ class Sql:
         prepared = self._statements[build]
         row_count: int = self._cursor.execute(prepared.text, prepared.parameters(values)).rowcount
         if row_count:
-            self.written_tables.add(prepared.tables[0])
+            self._note_written(prepared.tables[0])
         return row_count
 
     def run_prepared_returning(self, build: StatementBuilder, /, **values: Any) -> Any:  # noqa: ANN401 - a row
         """Runs a prepared INSERT with RETURNING, and returns its row. This does not work in a batch."""
         self._begin_change()
         (row,) = self._query(build, values)
-        self.written_tables.add(self._statements[build].tables[0])
+        self._note_written(self._statements[build].tables[0])
         return row
 
     def run_prepared_many(self, build: StatementBuilder, value_sets: Sequence[Mapping[str, Any]]) -> None:
@@ -289,21 +316,30 @@ class Sql:
         cursor = self._connection.connection.cursor()
         cursor.executemany(prepared.text, [prepared.parameters(values) for values in value_sets])
         if value_sets:
-            self.written_tables.add(prepared.tables[0])
+            self._note_written(prepared.tables[0])
 
     def execute(self, statement: Executable, parameters: Any = None) -> Result[Any]:  # noqa: ANN401 - Core's own
         """Runs a statement with SQLAlchemy, and records the tables that it reads or writes."""
-        if not statement.is_select:
-            self._begin_change()
-            if self._strand:
-                self._strand.wrote = True
-        result = self._connection.execute(statement, parameters)
-        tables = list_tables(str(result.context.compiled))
         if statement.is_select:
-            self.sources.update(tables)
-        elif result.returns_rows or result.rowcount:
+            return self._execute_query(statement, parameters)
+        self._begin_change()
+        if self._strand:
+            self._strand.wrote = True
+        result = self._connection.execute(statement, parameters)
+        if result.returns_rows or result.rowcount:
             # A write changes only the first table that it names.
-            self.written_tables.update(tables[:1])
+            for table_name in list_tables(str(result.context.compiled))[:1]:
+                self._note_written(table_name)
+        return result
+
+    def _execute_query(self, query: Executable, parameters: Any) -> Result[Any]:  # noqa: ANN401 - Core's own
+        # Which tables a query reads is known only once it is compiled. So every query is gated, which changes
+        # nothing for common tables, and a missing viewer is noticed before the rows are returned.
+        hidden = self.viewing.peek_hidden()
+        result = self._connection.execute(Gated(query, hidden) if hidden else query, parameters)
+        if names_gated_table(result.context.compiled):
+            self.find_hidden_groups()
+        self.sources.update(list_tables(str(result.context.compiled)))
         return result
 
     def find[T](self, table: Table, row_id: int, read: Callable[[Any], T]) -> T | None:

@@ -18,6 +18,8 @@ from bot.domain.people.people import Platform
 from bot.meetings.calendar import plan_calendar
 from bot.people.founding import load_community
 from bot.ports import Transaction
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from tests.rigs.club import Club
 from tests.rigs.office import Office
 from tests.rigs.recorder import Recorder
@@ -211,7 +213,7 @@ def test_replicas_that_start_together_move_each_meeting_once(database_url: str, 
 
         async def start_together() -> None:
             plan = partial(plan_calendar, occurrences=list_occurrences)
-            await asyncio.gather(*(office.store.run(plan) for _ in range(4)))
+            await asyncio.gather(*(office.store.run(viewed_by(EVERYTHING, plan)) for _ in range(4)))
 
         office._runner.run(start_together())
 

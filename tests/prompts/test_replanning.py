@@ -162,7 +162,7 @@ def test_a_write_that_the_snapshot_misses_is_planned_next(
 
         async def read_then_write(work: Callable[[Transaction], object]) -> object:
             found = await read(work)
-            if work is planning.compute_plan:
+            if isinstance(found, planning.PromptPlan):
                 await bot.store.run(lambda tx: tx.meetings.add("Meeting", begins, begins + HOUR, "UTC", "m"))
                 if is_log_emptied:
                     await bot.store.run(lambda tx: tx.writes.process())

@@ -1,7 +1,6 @@
 """Every route of the web gives each kind of reader what the table in `routes.py` says, and nothing more."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from http import HTTPStatus
 from unittest.mock import Mock
 
@@ -15,6 +14,7 @@ from adapters.program.chat_platforms import CHAT_PLATFORMS
 from adapters.web.site import BoardVisibility
 from tests.rights.readers import BOARDS, READERS
 from tests.rights.routes import DEMO_ROUTES, PLATFORM_ROUTES, ROWS, SECRETS, Row
+from tests.rights.sweeping import REQUESTS, fill_in, fill_in_request, name_request
 from tests.rights.web_client import UNLIMITED, Outcome, Request, WebClient, build_web, list_routes
 from tests.rights.web_world import WebWorld
 
@@ -22,13 +22,6 @@ PROBES = {"GET /healthz", "GET /readyz"}
 """The server answers them before it asks the web for a route."""
 BOOKKEEPING = frozenset({"identities", "questions", "writes"})
 """Even a refused request notes when an account was last used, and what the answer asks."""
-
-
-def name_request(request: Request) -> str:
-    return " ".join((request.method, request.address, *request.fields.values()))
-
-
-REQUESTS = {name_request(row.request): row.request for row in ROWS}
 
 
 @pytest.fixture(scope="module")
@@ -40,16 +33,6 @@ def client(web_world: WebWorld) -> Iterator[WebClient]:
         client = WebClient(web_world.office)
     yield client
     client.close()
-
-
-def fill_in(text: str, world: WebWorld, reader: str) -> str:
-    credentials = world.readers[reader]
-    return text.format(**world.places, feed=credentials.feed, mail=credentials.mail)
-
-
-def fill_in_request(request: Request, world: WebWorld, reader: str) -> Request:
-    fields = {name: fill_in(value, world, reader) for name, value in request.fields.items()}
-    return replace(request, address=fill_in(request.address, world, reader), fields=fields)
 
 
 def name_routes(routes: list[Route]) -> set[str]:

@@ -8,7 +8,7 @@ import secrets
 import sqlite3
 import zipfile
 from collections.abc import Iterator, Mapping, MutableMapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from http import HTTPStatus
 from typing import Any, cast
 from unittest.mock import Mock
@@ -120,34 +120,25 @@ def _flatten(routes: list[BaseRoute], prefix: str) -> Iterator[Route]:
             yield Route(prefix + route.path, route.endpoint, methods=route.methods)
 
 
-class WebClient:
-    """Serves one community with each setting of the board."""
+class WebReader:
+    """Serves one community with each setting of the board, on either database."""
 
     def __init__(self, office: Office) -> None:
         self._runner = asyncio.Runner()
-        self._store = cast("InlineStore", office.store)
-        self._database = cast("sqlite3.Connection", self._store._connection.connection.driver_connection)
         self.webs = {board: build_web(office, board) for board in BOARDS}
         self._fronts = {
             board: RootApp({}, web.asgi, Readiness(office.store)) for board, web in self.webs.items()
         }
-        self._store.save_beginning()
-        self._beginning = self._read_tables()
 
     def close(self) -> None:
         self._runner.close()
 
     def send(self, request: Request, reader: Credentials, board: BoardVisibility) -> Outcome:
         """Follows redirects, except to the page for signing in."""
-        changes_before = self._database.total_changes
-        try:
-            responses = self._runner.run(self._follow(request, reader, board))
-        finally:
-            has_written = self._database.total_changes != changes_before
-            changed = self._undo_changes() if has_written else frozenset()
+        responses = self._runner.run(self._follow(request, reader, board))
         last = responses[-1]
         statuses = tuple(response.status for response in responses)
-        return Outcome(statuses, last.address, _read_text(last.body), changed)
+        return Outcome(statuses, last.address, _read_text(last.body), frozenset())
 
     async def _follow(self, request: Request, reader: Credentials, board: BoardVisibility) -> list[Response]:
         responses = [await self._exchange(request, reader, board)]
@@ -179,6 +170,26 @@ class WebClient:
 
         await self._fronts[board](_build_scope(request, reader, content_type), receive, send)
         return response
+
+
+class WebClient(WebReader):
+    """Also finds the tables that each request has changed, and undoes that. It needs SQLite."""
+
+    def __init__(self, office: Office) -> None:
+        super().__init__(office)
+        self._store = cast("InlineStore", office.store)
+        self._database = cast("sqlite3.Connection", self._store._connection.connection.driver_connection)
+        self._store.save_beginning()
+        self._beginning = self._read_tables()
+
+    def send(self, request: Request, reader: Credentials, board: BoardVisibility) -> Outcome:
+        changes_before = self._database.total_changes
+        try:
+            outcome = super().send(request, reader, board)
+        finally:
+            has_written = self._database.total_changes != changes_before
+            changed = self._undo_changes() if has_written else frozenset()
+        return replace(outcome, changed=changed)
 
     def _undo_changes(self) -> frozenset[str]:
         tables = self._read_tables()

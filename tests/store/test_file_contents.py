@@ -19,6 +19,8 @@ from bot.domain.files import MAX_FILE_BYTES, MEGABYTE, FileProblem, FileState, S
 from bot.domain.people.people import Member
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.files import ByteStream, FileNotKept
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.sending import retrying_store
 from store.engine.sqlite import MAX_IDLE_WAL_BYTES
 from store.file_contents import MAX_CHUNKS_PER_DELETE, RESERVATION_TIMEOUT
@@ -39,8 +41,8 @@ class InterruptedStore:
     interrupt: Callable[[], Awaitable[object]]
     transactions: int = 0
 
-    async def run(self, work: Callable[[Transaction], Any]) -> Any:
-        result = await self.store.run(work)
+    async def run(self, work: Callable[[Transaction], Any], *, batched: bool = False) -> Any:
+        result = await self.store.run(work, batched=batched)
         self.transactions += 1
         if self.transactions == 3:
             await self.interrupt()
@@ -261,7 +263,9 @@ CHANGES = {
 def test_a_file_that_stops_waiting_gets_no_content(
     database: Database, file: StoredFile, state: FileState | None
 ) -> None:
-    save_interrupted(database, file, lambda: database.store.run(lambda tx: CHANGES[state](tx, file)))
+    save_interrupted(
+        database, file, lambda: database.store.run(viewed_by(EVERYTHING, lambda tx: CHANGES[state](tx, file)))
+    )
 
     assert getattr(reload(database, file), "state", None) is state
     assert count_use(database) == (0, 0)
@@ -333,7 +337,11 @@ def test_an_earlier_attempt_leaves_the_chunks_of_a_later_one_alone(
     database: Database, file: StoredFile
 ) -> None:
     with pytest.raises(Overloaded):
-        save_interrupted(database, file, lambda: database.store.run(lambda tx: leave_chunk(tx, file)))
+        save_interrupted(
+            database,
+            file,
+            lambda: database.store.run(viewed_by(EVERYTHING, lambda tx: leave_chunk(tx, file))),
+        )
 
     assert count_use(database) == (1, len(GUIDE))
 
@@ -381,7 +389,7 @@ def test_reading_fails_if_the_file_is_removed_before_its_end(
 
     async def remove_while_reading(kept: StoredFile) -> None:
         async for _ in files.read(kept):
-            await database.store.run(lambda tx: tx.files.remove(file.id, "Wrong file"))
+            await database.store.run(viewed_by(EVERYTHING, lambda tx: tx.files.remove(file.id, "Wrong file")))
 
     with pytest.raises(FileGone):
         asyncio.run(remove_while_reading(reload(database, file)))

@@ -15,6 +15,8 @@ from bot.domain.people.delegations import Rank
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.votes import Ballot, Result, Vote
 from bot.ports import Transaction
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from tests.rigs.databases import libpq_url
 from tests.rigs.waiting import PATIENCE, comes, until
 from tests.store.scene import (
@@ -45,10 +47,10 @@ def run_behind(database: Database, holder: Work, waiter: Work, between: Work = l
         assert may_go.wait(PATIENCE)
 
     async def scene() -> object:
-        holding = asyncio.create_task(database.store.run(hold))
+        holding = asyncio.create_task(database.store.run(viewed_by(EVERYTHING, hold)))
         await asyncio.to_thread(has_begun.wait, PATIENCE)
-        await database.store.run(between)
-        blocked = asyncio.create_task(database.store.run(waiter))
+        await database.store.run(viewed_by(EVERYTHING, between))
+        blocked = asyncio.create_task(database.store.run(viewed_by(EVERYTHING, waiter)))
         await asyncio.to_thread(until, lambda: waiting(database) == 1)
         may_go.set()
         await holding
@@ -214,7 +216,9 @@ class Race:
             if self.over:
                 return
             try:
-                unit = await self.database.store.run(lambda tx, n=number: self.press(tx, name, str(n)))
+                unit = await self.database.store.run(
+                    viewed_by(EVERYTHING, lambda tx, n=number: self.press(tx, name, str(n)))
+                )
             except LookupError:
                 self.refused += 1
             else:
@@ -222,7 +226,7 @@ class Race:
 
     async def closer(self) -> None:
         await comes(lambda: len(self.acknowledged) > 3)
-        self.counted = await self.database.store.run(self.close)
+        self.counted = await self.database.store.run(viewed_by(EVERYTHING, self.close))
         await comes(lambda: self.refused > 3)
         self.over = True
 

@@ -21,6 +21,8 @@ from bot.facts.vote_figures import find_circumstances
 from bot.facts.votes import read_consensus_call, read_vote
 from bot.people.merging import merge_members
 from bot.ports import Transaction
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.ports.votes import Turnout
 from bot.requests import Args, split_command
 from bot.views import plain
@@ -350,11 +352,14 @@ def test_a_ballot_during_the_merge_is_the_later_one(tmp_path: Path, database_url
         async def merge_after_cast() -> None:
             await asyncio.to_thread(has_cast.wait, 30)
             await club.store.run(
-                lambda tx: merge_members(tx, find(tx, "Quill"), find(tx, "Ana"), find(tx, "Sam").id)
+                viewed_by(
+                    EVERYTHING,
+                    lambda tx: merge_members(tx, find(tx, "Quill"), find(tx, "Ana"), find(tx, "Sam").id),
+                )
             )
 
         async def run_both() -> None:
-            await asyncio.gather(club.store.run(cast_slowly), merge_after_cast())
+            await asyncio.gather(club.store.run(viewed_by(EVERYTHING, cast_slowly)), merge_after_cast())
 
         club.run(run_both())
 

@@ -20,6 +20,7 @@ from bot.domain.people.people import Platform
 from bot.domain.spelling import hash_text
 from bot.domain.tools.tokens import MAX_POSTS_PER_DAY, DailyLimitReached, KeyReused, Token, TokenUse
 from bot.ports import CommitUnknown, Transaction
+from bot.ports.viewers import COMMON
 from bot.requests import Args, ConversationKey, Reply, Request
 from bot.views import Card, to_plain_text
 
@@ -50,7 +51,7 @@ async def submit_post(site: Site, post_type: type[Post], token: Token, http_requ
     # `token_use` tells the command handler that a token made the request. The handler recognises a retry by
     # the key, and by the digest it notices a key that is reused for other content.
     token_use = TokenUse(token.id, token.name, key_hash, digest=hash_text(content.decode()))
-    request = await site.store.read(lambda tx: _build_request(tx, token, token_use, post))
+    request = await site.read(COMMON, lambda tx: _build_request(tx, token, token_use, post))
 
     reply = await _dispatch(site, request)
     if reply.refused:

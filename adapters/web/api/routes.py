@@ -41,6 +41,7 @@ from adapters.web.site import Site
 from bot.domain.files import FileState, StoredFile
 from bot.domain.tools.tokens import Token, TokenEnded
 from bot.ports import CommitUnknown, Overloaded, Transaction
+from bot.ports.viewers import COMMON
 from bot.sending.buckets import Rate
 
 log = logging.getLogger("plenary.api")
@@ -168,7 +169,7 @@ class Api:
             used_today = token.used_at is not None and token.used_at.date() == tx.now.date()
             return content, token, used_today
 
-        content, token, used_today = await self.site.store.read(find)
+        content, token, used_today = await self.site.read(COMMON, find)
         response = send(content)
         if not used_today:  # once a day and after the response, so that no client waits for a write
             response.background = BackgroundTask(self._record_token_use, token)

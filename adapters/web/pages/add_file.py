@@ -65,7 +65,7 @@ def routes(site: Site) -> list[Route]:
 async def _find_subject(site: Site, request: HttpRequest, visit: Visit) -> FileSubject:
     """Returns the subject that the URL names. Raises `NoSuchPage` if the reader cannot see one."""
     key = request.path_params["subject"].replace("-", ":")
-    return await site.read_or_404(lambda tx: find_subject(tx, key, visit))
+    return await site.read_or_404(visit.viewer, lambda tx: find_subject(tx, key, visit))
 
 
 async def _show_page(site: Site, request: HttpRequest, visit: Visit) -> Response:
@@ -78,7 +78,7 @@ async def _render_page(
     site: Site, visit: Visit, subject: FileSubject, obstacle: Obstacle | None, status: int
 ) -> Response:
     l10n = visit.l10n
-    attached = await site.store.read(lambda tx: tx.files.list_attached(subject.key))
+    attached = await site.read(visit.viewer, lambda tx: tx.files.list_attached(subject.key))
     rows = [
         {
             "file": file,
@@ -116,7 +116,7 @@ async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obst
         cause = l10n.paragraph(reply.view.title)
         details = (part for part in reply.view.body if isinstance(part, Text))
         return Obstacle(l10n.card(l10n.words("You cannot add a file here"), cause, *details), 403)
-    if await site.store.read(lambda tx: count_files(tx, subject.key)) >= subject.max_files:
+    if await site.read(visit.viewer, lambda tx: count_files(tx, subject.key)) >= subject.max_files:
         limit_text = _describe_file_limit(subject, l10n)
         remedy = l10n.text("To add another file, remove one first.") if subject.kind == Key.UPDATE else None
         return Obstacle(l10n.card(l10n.words("The file limit has been reached"), limit_text, remedy), 409)

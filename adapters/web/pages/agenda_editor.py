@@ -108,7 +108,8 @@ async def _render_editor_again(
     """
     visit = replace(visit, path=f"/meetings/{number}", query={"view": "agenda"})
     page = await site.read_or_404(
-        partial(build_page, number=number, visit=visit, mails=site.can_send_email, unsaved=unsaved)
+        visit.viewer,
+        partial(build_page, number=number, visit=visit, mails=site.can_send_email, unsaved=unsaved),
     )
     if page["editor"] is None:
         return await _render_retry_page(site, visit, number, unsaved, status)

@@ -42,7 +42,7 @@ Their answers link to the secretariat's desk, which shows the progress.
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest, visit: Visit) -> Response:
         token = request.path_params["token"]
-        answer = await site.store.read(lambda tx: stored_answers.find_answer(tx, token, visit))
+        answer = await site.read(visit.viewer, lambda tx: stored_answers.find_answer(tx, token, visit))
         if answer is None:
             return site.redirect("/chat")
         return await show_answer(site, visit, answer, f"answers/{token}")
@@ -101,7 +101,7 @@ async def show_answer(
         }
 
     try:
-        context = await site.store.read(read_context)
+        context = await site.read(visit.viewer, read_context)
         return await render_answer(site, visit, answer, status, form_location, context)
     except Exception:
         log.exception("what is around an answer failed")

@@ -90,7 +90,7 @@ async def _handle_form(site: Site, request: HttpRequest) -> Response:
             return JSONResponse({"reason": failure.reason}, failure.status)
         return await _render_retry_page(site, visit, notes, desk_path, failure)
     if is_autosave:
-        return JSONResponse(await site.store.read(partial(_describe_saved, notes=notes, visit=visit)))
+        return JSONResponse(await site.read(visit.viewer, partial(_describe_saved, notes=notes, visit=visit)))
     previous_path = sanitise_path(form.get("back", "")) or desk_path
     if "press" not in form:
         return site.redirect(sanitise_path(form.get("go", "")) or previous_path)

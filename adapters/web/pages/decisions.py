@@ -243,8 +243,9 @@ def _make_piece_handler(site: Site, kind: PieceKind) -> Callable[[HttpRequest], 
         visit = await site.start_visit(request)
         number = request.path_params["number"]
         can_see_board = site.shows_board(visit)
-        card = await site.store.read(
-            lambda tx: _render_piece(tx, Piece(kind, number), visit, can_see_board=can_see_board)
+        card = await site.read(
+            visit.viewer,
+            lambda tx: _render_piece(tx, Piece(kind, number), visit, can_see_board=can_see_board),
         )
         if card is None:
             return site.deny_access(request, visit)

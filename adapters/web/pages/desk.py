@@ -33,8 +33,8 @@ from bot.requests import Args, Reply
 def routes(site: Site) -> list[Route]:
     async def show_desk(_: HttpRequest, visit: Visit) -> Response:
         _require_secretariat(visit)
-        content = await site.store.read(
-            lambda tx: build_desk(tx, visit.l10n, can_send_email=site.can_send_email)
+        content = await site.read(
+            visit.viewer, lambda tx: build_desk(tx, visit.l10n, can_send_email=site.can_send_email)
         )
         return await site.render_response(
             visit, "desk.html", desk=content, cards=cards, header=ORGANISATIONS_HEADER

@@ -51,7 +51,7 @@ class _PageOpener:
 def routes(site: Site) -> list[Route]:
     async def show_draft(request: HttpRequest, visit: Visit) -> Response:
         number = request.path_params["number"]
-        vote = await site.read_or_404(lambda tx: tx.votes.get(number))
+        vote = await site.read_or_404(visit.viewer, lambda tx: tx.votes.get(number))
         if vote.state is not VoteState.DRAFT:
             vote_path = f"/votes/{number}?{request.url.query}".rstrip("?")
             return site.redirect(sanitise_path(vote_path) or "/chat")

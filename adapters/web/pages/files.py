@@ -26,6 +26,7 @@ from bot.files.cards import describe_unsaved_files, format_file_name, render_fil
 from bot.home.file_rights import is_posted, may_read_file
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.ports.viewers import COMMON
 from bot.views import Card, Code, Style
 
 
@@ -70,7 +71,7 @@ async def _find_readable_file(site: Site, request: HttpRequest, visit: Visit) ->
             return file if may_read_file(tx, visit.find_asker(tx), file) else None
         return file if site.shows_board(visit) and is_endorsed_file(tx, file) else None
 
-    return await site.store.read(read)
+    return await site.read(visit.viewer, read)
 
 
 async def _show_page(site: Site, request: HttpRequest, visit: Visit, file: StoredFile | None) -> Response:
@@ -91,7 +92,7 @@ async def _show_page(site: Site, request: HttpRequest, visit: Visit, file: Store
         return await _render_page(site, visit, card, 404)
     subject = None
     if visit.is_confirmed:
-        subject = await site.store.read(lambda tx: _find_first_subject(tx, file, visit))
+        subject = await site.read(visit.viewer, lambda tx: _find_first_subject(tx, file, visit))
     card = _render_file_card(file, l10n)
     return await _render_page(site, visit, card, HTTP_STATUS_BY_FILE_STATE[file.state], subject)
 
@@ -143,7 +144,7 @@ async def _serve_picture(site: Site, request: HttpRequest) -> Response:
     secret = request.path_params["secret"]
     if not secret.isprintable():
         raise NoSuchPage
-    picture = await site.read_or_404(lambda tx: _find_picture(tx, secret))
+    picture = await site.read_or_404(COMMON, lambda tx: _find_picture(tx, secret))
     return send_picture(request, site.file_storage, picture)
 
 

@@ -84,9 +84,9 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
     find_form = partial(
         unsent_forms.find_saved_form, site=site, request=request, member_id=expect(visit.member).id
     )
-    if unsent_forms.has_saved_form(request) and (saved := await site.store.read(find_form)):
+    if unsent_forms.has_saved_form(request) and (saved := await site.read(visit.viewer, find_form)):
         cookie_name, unsent_form = saved
-        answer = await site.store.read(lambda tx: build_unsent_answer(tx, unsent_form, visit))
+        answer = await site.read(visit.viewer, lambda tx: build_unsent_answer(tx, unsent_form, visit))
         # The form's hidden field "at" identifies the page that showed it.
         response = await redirect_to_answer(site, visit, answer, form_location=unsent_form.get("at", ""))
         response.delete_cookie(cookie_name, path="/")

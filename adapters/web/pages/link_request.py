@@ -24,6 +24,8 @@ from bot.people import identity_rules
 from bot.people.cards.account_changes import AGREE_COMMAND, describe_question, render_answer
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.views import Text, plain
 
 
@@ -50,7 +52,9 @@ async def _answer(site: Site, request: HttpRequest) -> Response:
         return _settle(tx, change, visit.l10n, is_agreed="no" not in query)
 
     is_answer = request.method == "POST"
-    lines = await (site.store.run(settle) if is_answer else site.store.read(show))
+    lines = await (
+        site.store.run(viewed_by(EVERYTHING, settle)) if is_answer else site.read(visit.viewer, show)
+    )
     if not lines:
         press = json.dumps([AGREE_COMMAND, str(change_id)])
         return site.redirect(f"/chat?{urlencode({'press': press})}")

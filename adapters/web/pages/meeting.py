@@ -89,7 +89,7 @@ Bar = tuple[int, int]
 def routes(site: Site) -> list[Route]:
     async def redirect_to_current(request: HttpRequest) -> Response:
         visit = await site.start_visit(request)
-        meeting = await site.store.read(find_most_relevant_meeting)
+        meeting = await site.read(visit.viewer, find_most_relevant_meeting)
         if meeting:
             return site.redirect(f"/meetings/{meeting.id}")
         l10n = visit.l10n
@@ -98,7 +98,7 @@ def routes(site: Site) -> list[Route]:
 
     async def show(request: HttpRequest, visit: Visit) -> Response:
         number = request.path_params["number"]
-        if desk := await site.store.read(partial(build_chair_desk, number=number, visit=visit)):
+        if desk := await site.read(visit.viewer, partial(build_chair_desk, number=number, visit=visit)):
             return await site.render_response(visit, "chair_desk.html", page=desk)
         build = partial(build_page, number=number, visit=visit, mails=site.can_send_email)
         return await site.read_and_render(visit, "meeting.html", build)

@@ -56,7 +56,7 @@ _FORM_LOCATION = re.compile(r"start/(?P<door>ask|decide|choose)|drafts/(?P<draft
 def routes(site: Site) -> list[Route]:
     async def show_form(_: HttpRequest, visit: Visit) -> Response:
         form_location = visit.path.strip("/")
-        page = await site.store.read(lambda tx: _build_form_page(tx, form_location, visit))
+        page = await site.read(visit.viewer, lambda tx: _build_form_page(tx, form_location, visit))
         if page is None:
             return site.redirect("/start")
         renderer = site.make_renderer(replace(visit, return_path="/chat"), at=form_location)

@@ -40,7 +40,7 @@ def routes(site: Site) -> list[Route]:
                 page.headers["content-disposition"] = 'attachment; filename="my-data.html"'
                 return page
             case "json":
-                content = await site.store.read(lambda tx: _build_json(tx, visit))
+                content = await site.read(visit.viewer, lambda tx: _build_json(tx, visit))
                 return build_download_response(content.encode(), "application/json", "my-data.json")
             case _:
                 raise NoSuchPage

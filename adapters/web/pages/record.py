@@ -37,7 +37,7 @@ def _build_page_routes(site: Site) -> list[Route]:
 
     async def show_receipt(request: HttpRequest, visit: Visit) -> Response:
         code = request.path_params.get("code") or request.query_params.get("code", "")
-        page = await site.store.read(lambda tx: _find_receipt(tx, code, visit))
+        page = await site.read(visit.viewer, lambda tx: _find_receipt(tx, code, visit))
         return await site.render_response(
             visit, "record_receipt.html", status=200 if page["entry"] else 404, page=page
         )
@@ -51,35 +51,35 @@ def _build_page_routes(site: Site) -> list[Route]:
 
 
 def _build_download_routes(site: Site) -> list[Route]:
-    async def export(scope_kind: str, number: int = 0) -> files.Files:
+    async def export(visit: Visit, scope_kind: str, number: int = 0) -> files.Files:
         """Returns the signed files for a scope, such as ("vote", 12) or the whole "community"."""
 
         def write(tx: Transaction) -> files.Files | None:
             scope = files.find_export_scope(tx, scope_kind, number)
             return files.write_record(tx, scope, site.signer.public_key) if scope else None
 
-        return files.sign_files(await site.read_or_404(write), site.signer)
+        return files.sign_files(await site.read_or_404(visit.viewer, write), site.signer)
 
     async def download_zip(request: HttpRequest, visit: Visit) -> Response:
         # For "/votes/12/record.zip" these are "vote" and 12, and for "/record.zip" "community" and 0.
         scope_kind = request.path_params.get("of", "community").removesuffix("s")
         number = request.path_params.get("number", 0)
-        content = await asyncio.to_thread(write_zip, await export(scope_kind, number))
+        content = await asyncio.to_thread(write_zip, await export(visit, scope_kind, number))
         await _log_download(site, visit, f"{scope_kind}:{number}" if number else FULL_EXPORT_SUBJECT)
         file_name = f"{scope_kind}-{number}.zip" if number else "record.zip"
         return build_download_response(content, "application/zip", file_name)
 
-    async def download_json(request: HttpRequest, _: Visit) -> Response:
+    async def download_json(request: HttpRequest, visit: Visit) -> Response:
         """Returns a vote's signed files as one JSON object.
 
         This is for the script that checks them in the browser.
         """
-        signed_files = await export("vote", request.path_params["number"])
+        signed_files = await export(visit, "vote", request.path_params["number"])
         texts = {name: content.decode() for name, content in signed_files.items()}
         return JSONResponse(texts, headers={"cache-control": "no-store"})
 
     async def download_receipt(request: HttpRequest, visit: Visit) -> Response:
-        page = await site.store.read(lambda tx: _find_receipt(tx, request.path_params["code"], visit))
+        page = await site.read(visit.viewer, lambda tx: _find_receipt(tx, request.path_params["code"], visit))
         if page["file"] is None:
             raise NoSuchPage
         return build_download_response(

@@ -52,7 +52,7 @@ UPDATE_EXCERPT_LENGTH = 100
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest, visit: Visit) -> Response:
         slug = request.path_params["slug"]
-        page = await site.read_or_404(lambda tx: _build_page(tx, slug, visit))
+        page = await site.read_or_404(visit.viewer, lambda tx: _build_page(tx, slug, visit))
         # `_build_page` only adds "facts", the group's recent activity, if the reader may write the report.
         if "facts" in page:
             page |= await _open_form(site, slug, visit)

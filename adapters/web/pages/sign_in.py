@@ -32,6 +32,8 @@ from bot.people.sign_in_links import send_sign_in_link
 from bot.people.signing_in import is_invitation_code, sign_in
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING, MemberViewer
 from bot.requests import Hints
 from bot.sending.buckets import Rate
 
@@ -103,7 +105,11 @@ async def _handle_sign_in(site: Site, request: HttpRequest) -> Response:
         return site.redirect(f"/chat?{urlencode({'press': json.dumps(['link', code])})}")
     zone = form.get("zone", "")
     hints = Hints(locale=visit.l10n.language, zone=zone if zone in _list_zones() else "")
-    token = await site.store.run(lambda tx: _sign_in(tx, code, hints, visit)) if code else None
+    token = (
+        await site.store.run(viewed_by(EVERYTHING, lambda tx: _sign_in(tx, code, hints, visit)))
+        if code
+        else None
+    )
     press = form.get("press", "")
     destination = _find_destination(request, form)
     if token is None:
@@ -179,6 +185,7 @@ def _find_first_page(tx: Transaction, site: Site, request: HttpRequest, token: s
     if wanted_path:
         return wanted_path
     member = tx.people.member(account.member_id)
+    tx.set_viewer(MemberViewer(member.id))
     if member.organisation_id is not None and not tx.memberships.of_member(member.id):
         return "" if list_votes_awaiting_ballot(tx, member) else "/welcome"
     if member.id in list_secretary_ids(tx) and not tx.organisations.all_listed():

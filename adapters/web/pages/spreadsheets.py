@@ -27,13 +27,13 @@ CLUB_COLUMNS = ("name", "mail", "group", "language")
 def routes(site: Site) -> list[Route]:
     async def download_members(_request: HttpRequest, visit: Visit) -> Response:
         _require_secretariat(visit)
-        content = await site.store.read(partial(write_members, l10n=visit.l10n))
+        content = await site.read(visit.viewer, partial(write_members, l10n=visit.l10n))
         return build_download_response(content, XLSX.media_type, "members.xlsx")
 
     async def download_participants(request: HttpRequest, visit: Visit) -> Response:
         _require_secretariat(visit)
         number = request.path_params["number"]
-        content = await site.store.read(partial(_write_participants, number=number, l10n=visit.l10n))
+        content = await site.read(visit.viewer, partial(_write_participants, number=number, l10n=visit.l10n))
         if content is None:
             raise NoSuchPage
         return build_download_response(content, XLSX.media_type, f"participants-{number}.xlsx")

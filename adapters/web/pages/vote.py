@@ -51,7 +51,7 @@ def routes(site: Site) -> list[Route]:
         visit = await site.start_visit(request)
         number = request.path_params["number"]
         build = _build_page if visit.is_confirmed else _build_public_page
-        page = await site.store.read(lambda tx: build(tx, number, visit))
+        page = await site.read(visit.viewer, lambda tx: build(tx, number, visit))
         if page is None or not (visit.is_confirmed or site.shows_board(visit)):
             return site.deny_access(request, visit)
         return await site.render_response(

@@ -89,6 +89,8 @@ class Group:
     state: GroupState
     founded_at: datetime
     """When it was first loaded or approved. Until it is approved, when it was proposed."""
+    is_private: bool = False
+    """Whether only its members read its content. Everybody sees its name, its purpose and its people."""
 
     @property
     def kind(self) -> GroupKind:

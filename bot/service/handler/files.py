@@ -26,6 +26,8 @@ from bot.facts.people import find_account
 from bot.files.attaching import build_file_id_args, queue_download
 from bot.files.cards import join_file_names, render_file_receipt
 from bot.groups.output_files import offer_replacement_file
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.requests import Args, Download, Reply, Request
 from bot.service.handler.service import Service
 from bot.service.messages.live_answers import add_answer_slot
@@ -152,7 +154,7 @@ async def download_files(service: Service, request: Request, reply: Reply) -> Re
     if service.downloader:
         if _is_unfinished(reply) and _list_expiring_file_ids(request):
             await service.write(lambda tx: _allow_early_downloads(service.build_context(tx, request)))
-        files = await service.read(lambda tx: tx.files.list_by_ids(reply.file_ids))
+        files = await service.read(viewed_by(EVERYTHING, lambda tx: tx.files.list_by_ids(reply.file_ids)))
         await service.downloader.fetch(file.id for file in files if file.is_waiting)
     return await service.read_or_register(
         lambda tx: _add_file_notes(service.build_context(tx, request), reply)

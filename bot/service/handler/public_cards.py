@@ -1,6 +1,7 @@
 """Answers a platform's request to refresh a channel card, for a reader who gets no personal view of it."""
 
 from bot.ports import Transaction
+from bot.ports.viewers import ChannelViewer
 from bot.requests import Reply, Request
 from bot.service.handler.service import NotForUs, Service
 from bot.service.messages.live_cards import render_posted
@@ -18,6 +19,7 @@ def show_public_card(tx: Transaction, service: Service, request: Request) -> Rep
     key = tx.slots.find_key(request.conversation, request.pressed)
     if channel is None or not key:
         raise NotForUs
+    tx.set_viewer(ChannelViewer(channel.id))
     card = render_posted(tx, key, channel.languages, service.localizers, service.url)
     if not service.has_pages(request):
         card = remove_page_links_from_card(card, service.url, service.localizers(card.language))

@@ -15,6 +15,7 @@ from bot.groups.call_planning import has_missed_call_start
 from bot.meetings.announcements import is_stale_session_notice
 from bot.ports import Address, ContentRejected, Missing, Transaction, Undelivered
 from bot.ports.outgoing import ChannelMessage, ShownContent
+from bot.ports.viewers import ChannelViewer
 from bot.sending import OutgoingMessage
 from bot.service.messages.failed_edits import handle_channel_failure
 from bot.service.messages.live_cards import find_parent_key, render_notice, render_posted
@@ -36,6 +37,7 @@ def build_channel_message(
 
     Raises `Refusal` if there is nothing to show, and `MessageTooLate` if the message has missed its time.
     """
+    tx.set_viewer(ChannelViewer(slot.conversation_id))
     is_edit = bool(slot.reference)
     if not is_edit and (is_stale_session_notice(tx, slot.key) or has_missed_call_start(tx, slot.key)):
         raise MessageTooLate

@@ -7,6 +7,8 @@ from bot.people import erasure
 from bot.phrases import Localizers
 from bot.ports import Store
 from bot.ports.people import Mention
+from bot.ports.viewed_store import ViewedStore
+from bot.ports.viewers import EVERYTHING
 
 
 async def erase_due_people(store: Store, localizers: Localizers) -> None:
@@ -15,6 +17,7 @@ async def erase_due_people(store: Store, localizers: Localizers) -> None:
     It first removes the member's name from other people's texts (`mentions`), one batch at a time. This has
     to come first, because the name is no longer known after the erasure.
     """
+    store = ViewedStore(store, EVERYTHING)
     for member_id in await store.read(erasure.list_due_member_ids):
         # The erasure is cancelled for the last secretary, and for an inactive member who has come back.
         if await store.run(partial(erasure.cancel_erasure_if_needed, member_id=member_id)):

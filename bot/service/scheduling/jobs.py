@@ -27,6 +27,8 @@ from bot.people.timers import PEOPLE_TIMERS
 from bot.phrases import Localizers, fit_localizers
 from bot.ports import Store, Transaction
 from bot.ports.timers import ListOccurrences, Timer, TimerKind
+from bot.ports.viewed_store import ViewedStore
+from bot.ports.viewers import EVERYTHING
 from bot.ports.votes import Seals
 from bot.prompts import planning
 from bot.sending import RetryingStore, Sender, Workers, log_failure
@@ -82,6 +84,8 @@ class ScheduledJobs:
     """Finds the buttons to leave out of a private message."""
     retrying_store: RetryingStore = field(init=False)
     """The same store, with retries while it is busy."""
+    _full_store: Store = field(init=False)
+    """The same store with all private groups, for the jobs that must miss nothing and show nothing."""
     planner: Planner = field(init=False)
     deliverer: Deliverer = field(init=False)
     redrawer: Redrawer = field(init=False)
@@ -96,12 +100,14 @@ class ScheduledJobs:
         builder = MessageBuilder(
             self.localizers, self.url, self.sender.messengers, self.find_refused, self.without_pages
         )
-        self.planner = Planner(self.store, self.retrying_store, self.sender)
+        self._full_store = ViewedStore(self.store, EVERYTHING)
+        retrying_full_store = RetryingStore(self._full_store)
+        self.planner = Planner(self._full_store, retrying_full_store, self.sender)
         self.deliverer = Deliverer(self.store, self.retrying_store, self.sender, builder)
         self.redrawer = Redrawer(self.store, builder, self.sender.monotonic)
         self.workers = Workers(self.deliverer, self.sender.messengers)
-        self.rosters = RosterKeeper(self.retrying_store, self.sender.messengers, self.sender.monotonic)
-        self.accounts = AccountChecker(self.retrying_store, self.sender.messengers, self.sender.monotonic)
+        self.rosters = RosterKeeper(retrying_full_store, self.sender.messengers, self.sender.monotonic)
+        self.accounts = AccountChecker(retrying_full_store, self.sender.messengers, self.sender.monotonic)
 
     async def round(self, *, debounce: bool = True) -> None:
         """Runs each job once, without waiting for a platform. A failed job does not stop the others.
@@ -160,9 +166,11 @@ class ScheduledJobs:
     async def _hasten_complete_votes(self) -> None:
         """Brings forward the closing timer of votes that end once everybody has voted."""
         try:
-            complete = await self.store.read(list_fully_voted_ids)  # on a snapshot, so that no ballot waits
+            complete = await self._full_store.read(
+                list_fully_voted_ids
+            )  # on a snapshot, so that no ballot waits
             if complete:
-                await self.store.run(lambda tx: schedule_immediate_close(tx, complete))
+                await self._full_store.run(lambda tx: schedule_immediate_close(tx, complete))
         except Exception as error:  # noqa: BLE001 - the timers must still fire
             log_failure(log, "duty failed", error, duty=list_fully_voted_ids.__qualname__)
 
@@ -180,7 +188,7 @@ class ScheduledJobs:
                 self._fire_timer(tx, timer)
 
         try:
-            await self.store.run(claim_and_fire)
+            await self._full_store.run(claim_and_fire)
         except Exception as error:
             if claimed is None:
                 raise
@@ -203,7 +211,7 @@ class ScheduledJobs:
         tx.timers.mark_fired(timer.key)
 
     async def _retry_later(self, timer: Timer) -> None:
-        await self.store.run(
+        await self._full_store.run(
             lambda tx: tx.timers.move(timer.key, old_due_at=timer.due_at, due_at=tx.now + TIMER_RETRY_DELAY)
         )
 
@@ -223,7 +231,7 @@ class ScheduledJobs:
         """Destroys the encryption keys of sealed (secret) votes whose result is committed."""
         vote_ids = self.seals.list_votes()
         if vote_ids:
-            for vote_id in await self.store.read(lambda tx: _list_finished(tx, vote_ids)):
+            for vote_id in await self._full_store.read(lambda tx: _list_finished(tx, vote_ids)):
                 self.seals.destroy(vote_id)
 
     async def number_log_entries(self) -> None:
@@ -231,7 +239,7 @@ class ScheduledJobs:
 
         It also notifies open web pages.
         """
-        if await self.store.run(lambda tx: tx.log.number_events()):
+        if await self._full_store.run(lambda tx: tx.log.number_events()):
             self.on_change()
 
 

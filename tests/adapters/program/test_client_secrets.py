@@ -16,6 +16,8 @@ from adapters.program.connections import open_platforms
 from adapters.program.settings import Settings, SettingsErrors
 from adapters.program.settings_sources import read_settings
 from bot.facts.client_secrets import plan_secret_warnings
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.prompts.commands.desk import build_desk
 from store import open_store
 from tests.rigs.communities import described
@@ -81,7 +83,11 @@ def test_a_refused_secret_is_reported_although_no_message_waits(
     async def read_desk() -> str:
         store = open_store(database_url, parse=described, clock=lambda now: now)
         try:
-            return str(await store.read(lambda tx: build_desk(tx, WORDS("en"), can_send_email=False)))
+            return str(
+                await store.read(
+                    viewed_by(EVERYTHING, lambda tx: build_desk(tx, WORDS("en"), can_send_email=False))
+                )
+            )
         finally:
             await store.close()
 

@@ -17,6 +17,8 @@ from adapters.program.settings import Settings
 from adapters.text.catalogues import load_localizers
 from bot.people import erasure
 from bot.ports import Transaction
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from store.epochs import MIN_SKIPPED_IDS
 from tests.rigs.communities import described
 from tests.rigs.waiting import until
@@ -196,7 +198,7 @@ def test_the_mark_is_updated_while_running_and_not_only_at_shutdown(
     async def killed() -> int:
         """Kills the server after a second, so that it cannot store anything at the end."""
         async with open_checked_store(bot.settings, Clock()) as store:
-            before, number = mark.read_text(), await store.run(drafted)
+            before, number = mark.read_text(), await store.run(viewed_by(EVERYTHING, drafted))
             await asyncio.to_thread(until, lambda: mark.read_text() != before)
             monkeypatch.setattr("adapters.program.highwater.save_mark", lambda *_: None)
         return number

@@ -19,6 +19,8 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, draft_rule
 from bot.facts.automatic_items import put_on_agenda
 from bot.ports import Store, Transaction
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from bot.requests import Args, ConversationKey, Request, split_command
 from bot.service.dispatch import Dispatch
 from tests.rigs.office import WORDS, as_card, find_group
@@ -206,7 +208,9 @@ class Story:
             await self.move(at, hurry=0.5)
             for line in lines:
                 if isinstance(line, Motion):
-                    self.motion = await self.store.run(lambda tx, line=line: _draft(tx, line))  # type: ignore[misc]
+                    self.motion = await self.store.run(
+                        viewed_by(EVERYTHING, lambda tx, line=line: _draft(tx, line))
+                    )  # type: ignore[misc]
                 else:
                     await self.say(line)
         await self.move(PRESENT, hurry=0)
@@ -236,7 +240,9 @@ class Story:
         """Moves from one due time to the next, but by at least this part of the remaining time."""
         while True:
             await self.tick()
-            due, closes = await self.store.read(lambda tx: (tx.timers.next_due(), find_next_deadline(tx)))
+            due, closes = await self.store.read(
+                viewed_by(EVERYTHING, lambda tx: (tx.timers.next_due(), find_next_deadline(tx)))
+            )
             if due is None or due > at or (now := self.clock.now()) > at:
                 break
             stop = min(now + max(timedelta(minutes=5), (at - now) * hurry), closes or at)

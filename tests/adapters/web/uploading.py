@@ -12,6 +12,8 @@ from bot.domain.expecting import expect
 from bot.domain.files import MEGABYTE, StoredFile
 from bot.ports import Store, Transaction
 from bot.ports.files import ByteStream
+from bot.ports.viewed_store import viewed_by
+from bot.ports.viewers import EVERYTHING
 from store.schema.files import file_chunks, files
 from tests.adapters.web.rig import HTML, Browser, Page, Website
 from tests.rigs.waiting import PATIENCE
@@ -80,7 +82,7 @@ async def keep_file(store: Store, subject: str, name: str, content: bytes, autho
     await DatabaseFiles(store, QUOTA).save(file, read())
     if subject:
         await store.run(lambda tx: tx.files.attach(subject, file.id))
-    return expect(await store.read(lambda tx: tx.files.get(file.id)))
+    return expect(await store.read(viewed_by(EVERYTHING, lambda tx: tx.files.get(file.id))))
 
 
 def store_file(site: Website, subject: str, name: str, content: bytes, author: str = AUTHOR) -> StoredFile:

@@ -1,0 +1,187 @@
+"""Says which rows are the content of a private group, and which tables are common to all members.
+
+A test fails for a table with texts that is in neither `HIDDEN_ROWS` nor `COMMON_TABLES`.
+"""
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from sqlalchemy import (
+    Column,
+    ColumnElement,
+    CompoundSelect,
+    Table,
+    Text,
+    and_,
+    cast,
+    exists,
+    literal,
+    or_,
+    select,
+    union_all,
+)
+
+from bot.domain.groups.updates import UpdateKind
+from bot.domain.keys import Key
+from bot.domain.meetings.search import PieceKind
+from bot.ports.viewers import HiddenGroups
+from store.schema import files as file_tables
+from store.schema import groups as group_tables
+from store.schema import meetings as meeting_tables
+from store.schema import votes as vote_tables
+from store.schema.archive import archive
+from store.schema.record import events
+
+type IsHidden = Callable[[HiddenGroups], ColumnElement[bool]]
+"""Builds the condition for a row that is hidden with these groups. It is never NULL."""
+
+_COMMON_UPDATE_KINDS = (UpdateKind.REPORT.value, UpdateKind.ENTERED.value)
+"""A report is written for all members."""
+_updates = group_tables.updates
+_votes = vote_tables.votes
+_files = file_tables.files
+_attachments = file_tables.attachments
+_TABLES_BY_KEY = {
+    Key.ACTION: meeting_tables.actions,
+    Key.CALL: group_tables.calls,
+    Key.FILE: _files,
+    Key.POLL: vote_tables.quick_polls,
+    Key.REMARK: vote_tables.remarks,
+    Key.UPDATE: _updates,
+    Key.VOTE: _votes,
+}
+"""The things that can be the subject of an event, and can be hidden."""
+
+
+def _of_group(table: Table) -> IsHidden:
+    return lambda hidden: and_(table.c.group_id.is_not(None), table.c.group_id.in_(hidden))
+
+
+def _of_parent(column: Column[Any], parent: Table, is_hidden: IsHidden) -> IsHidden:
+    """Hides a row together with the row of `parent` that its `column` refers to."""
+    return lambda hidden: exists().where(parent.c.id == column, is_hidden(hidden)).correlate(column.table)
+
+
+def _either(*conditions: IsHidden) -> IsHidden:
+    return lambda hidden: or_(*(is_hidden(hidden) for is_hidden in conditions))
+
+
+def _is_hidden_update(hidden: HiddenGroups) -> ColumnElement[bool]:
+    return and_(_updates.c.group_id.in_(hidden), _updates.c.kind.not_in(_COMMON_UPDATE_KINDS))
+
+
+_is_hidden_vote = _of_group(_votes)
+
+
+def _is_hidden_piece(hidden: HiddenGroups) -> ColumnElement[bool]:
+    """Hides the search's entries for a group, except those of its outputs and reports."""
+    is_report = exists().where(_updates.c.id == archive.c.number, _updates.c.kind.in_(_COMMON_UPDATE_KINDS))
+    is_common = or_(
+        archive.c.kind == PieceKind.OUTPUT.value,
+        and_(archive.c.kind == PieceKind.UPDATE.value, is_report.correlate(archive)),
+    )
+    return and_(archive.c.group_id.in_(hidden), ~is_common)
+
+
+def _is_hidden_background(hidden: HiddenGroups) -> ColumnElement[bool]:
+    backgrounds = meeting_tables.backgrounds
+    of_hidden_vote = _of_parent(backgrounds.c.subject_id, _votes, _is_hidden_vote)
+    return and_(backgrounds.c.about == Key.VOTE.value, of_hidden_vote(hidden))
+
+
+def _select_keys(hidden: HiddenGroups, *kinds: Key) -> CompoundSelect[Any]:
+    """Selects the keys, such as "update:12", of the hidden things of these kinds."""
+    tables = ((kind, _TABLES_BY_KEY[kind]) for kind in kinds)
+    return union_all(
+        *(
+            select(literal(kind.of("")).concat(cast(table.c.id, Text))).where(HIDDEN_ROWS[table](hidden))
+            for kind, table in tables
+        )
+    )
+
+
+def _is_hidden_attachment(hidden: HiddenGroups) -> ColumnElement[bool]:
+    return _attachments.c.subject.in_(_select_keys(hidden, Key.UPDATE, Key.VOTE))
+
+
+def _is_hidden_file(hidden: HiddenGroups) -> ColumnElement[bool]:
+    """Hides a file that is attached only to hidden things. An update for two groups shares its files."""
+    is_attached = exists().where(_attachments.c.file_id == _files.c.id).correlate(_files)
+    return and_(is_attached, ~is_attached.where(~_is_hidden_attachment(hidden)))
+
+
+_GROUP_TABLES = (
+    group_tables.call_series,
+    group_tables.calls,
+    group_tables.group_links,
+    group_tables.news_schedules,
+    group_tables.report_drafts,
+    meeting_tables.actions,
+    vote_tables.quick_polls,
+)
+_VOTE_TABLES = (
+    vote_tables.ballots,
+    vote_tables.counted,
+    vote_tables.recusals,
+    vote_tables.rolls,
+    vote_tables.steps,
+    vote_tables.subjects,
+    vote_tables.superseded,
+)
+_POLL_TABLES = (vote_tables.quick_additions, vote_tables.quick_answers, vote_tables.quick_counts)
+_CALL_TABLES = (group_tables.call_absences, group_tables.call_presences)
+
+HIDDEN_ROWS: Mapping[Table, IsHidden] = {
+    **{table: _of_group(table) for table in _GROUP_TABLES},
+    **{table: _of_parent(table.c.vote_id, _votes, _is_hidden_vote) for table in _VOTE_TABLES},
+    **{
+        table: _of_parent(table.c.poll_id, vote_tables.quick_polls, _of_group(vote_tables.quick_polls))
+        for table in _POLL_TABLES
+    },
+    **{
+        table: _of_parent(table.c.call_id, group_tables.calls, _of_group(group_tables.calls))
+        for table in _CALL_TABLES
+    },
+    _updates: _is_hidden_update,
+    group_tables.update_versions: _of_parent(
+        group_tables.update_versions.c.update_id, _updates, _is_hidden_update
+    ),
+    _votes: _is_hidden_vote,
+    # The replies to a report are hidden too.
+    vote_tables.remarks: _either(
+        _of_parent(vote_tables.remarks.c.update_id, _updates, _of_group(_updates)),
+        _of_parent(vote_tables.remarks.c.vote_id, _votes, _is_hidden_vote),
+    ),
+    meeting_tables.backgrounds: _is_hidden_background,
+    _attachments: _is_hidden_attachment,
+    _files: _is_hidden_file,
+    archive: _is_hidden_piece,
+    events: lambda hidden: events.c.subject.in_(_select_keys(hidden, *_TABLES_BY_KEY)),
+}
+"""The gated tables, each with the condition for its hidden rows."""
+
+_COMMON_TABLES_BY_REASON = {
+    "It is about people, organisations or the installation, and belongs to no group.": """
+        account_changes account_limits channel_members claims codes community community_roles conversations
+        delegations enquiries feeds identities installations left_out_accounts mailboxes members organisations
+        reads rosters senders successions tenants tokens webhooks
+    """,
+    "Every member sees a group's name, purpose, people and outputs.": """
+        group_steps groups mandate_drafts mandates memberships output_versions outputs proposals seats
+        standing_steps wishes
+    """,
+    "Meetings, their minutes and elections are for all members.": """
+        agenda_items candidates day_organisations day_people day_quorums elections guests item_series marks
+        meeting_changes meeting_sites meetings minute_texts minute_versions minuted_facts minutes
+        note_versions notes phases registrations sessions sign_ups
+    """,
+    "Only the member who wrote or received a row gets it back.": """
+        calendar_entries deliveries drawings questions requests update_drafts
+    """,
+    "It has only keys, hashes and states, and no text that anybody wrote.": """
+        file_reservations routine_holds routine_notices slots timers token_posts tree witnesses writes
+    """,
+    "A row can only be found through a gated row: a file, or an event.": "file_downloads quotes",
+}
+COMMON_TABLES = frozenset(name for names in _COMMON_TABLES_BY_REASON.values() for name in names.split())
+"""The names of the tables with texts that need no gate."""
