@@ -62,7 +62,7 @@ def test_of_two_codes_issued_at_the_same_moment_one_replaces_the_other(postgres:
         return replaced
 
     async def both() -> list[bool]:
-        return await asyncio.gather(postgres.store.run(lambda tx: issue(tx, "A")), postgres.store.run(second))
+        return await asyncio.gather(postgres.submit(lambda tx: issue(tx, "A")), postgres.submit(second))
 
     assert asyncio.run(both()) == [False, True]
     assert postgres.read(lambda tx: tx.codes.peek("A", "invitation")) is None

@@ -109,7 +109,7 @@ def test_a_message_that_is_recorded_while_its_channel_gets_a_new_id_can_be_edite
         tx.conversations.change_external_id(BEFORE, "C1")
 
     async def run_both() -> None:
-        await asyncio.gather(postgres.store.run(record), postgres.store.run(move))
+        await asyncio.gather(postgres.submit(record), postgres.submit(move))
 
     asyncio.run(run_both())
 

@@ -171,7 +171,7 @@ def test_only_one_replica_numbers_at_a_time(postgres: Database) -> None:
         return numbered
 
     async def replicas() -> list[int]:
-        return await asyncio.gather(postgres.store.run(first), postgres.store.run(second))
+        return await asyncio.gather(postgres.submit(first), postgres.submit(second))
 
     assert asyncio.run(replicas()) == [4, 0]
     assert [row.number for row in events(postgres)] == [0, 1, 2, 3]

@@ -36,7 +36,7 @@ def test_answers_changed_and_taken_back_at_the_same_moment_are_counted_once(data
 
     async def press_all() -> None:
         works = (lambda tx, press=press: tx.quick_polls.set_answer(poll.id, *press) for press in presses)
-        await asyncio.gather(*map(database.store.run, works))
+        await asyncio.gather(*map(database.submit, works))
 
     database._loop.run(press_all())
 

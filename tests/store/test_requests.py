@@ -38,7 +38,7 @@ def test_of_two_who_carry_out_one_request_at_once_one_finds_the_others_answer(po
         return own
 
     async def both() -> list[str]:
-        return await asyncio.gather(postgres.store.run(work), postgres.store.run(work))
+        return await asyncio.gather(postgres.submit(work), postgres.submit(work))
 
     first, second = asyncio.run(both())
 

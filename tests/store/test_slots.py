@@ -251,7 +251,7 @@ def test_two_replicas_share_what_is_due(postgres: Database) -> None:
         return keys
 
     async def replicas() -> list[list[str]]:
-        return await asyncio.gather(postgres.store.run(work), postgres.store.run(work))
+        return await asyncio.gather(postgres.submit(work), postgres.submit(work))
 
     one, other = asyncio.run(replicas())
 

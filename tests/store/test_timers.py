@@ -98,6 +98,6 @@ def test_a_due_timer_that_one_replica_holds_is_passed_over_by_the_other(postgres
         return timer.key
 
     async def replicas() -> list[str]:
-        return await asyncio.gather(postgres.store.run(fire), postgres.store.run(fire))
+        return await asyncio.gather(postgres.submit(fire), postgres.submit(fire))
 
     assert sorted(asyncio.run(replicas())) == ["a", "b"]

@@ -47,10 +47,10 @@ def run_behind(database: Database, holder: Work, waiter: Work, between: Work = l
         assert may_go.wait(PATIENCE)
 
     async def scene() -> object:
-        holding = asyncio.create_task(database.store.run(viewed_by(EVERYTHING, hold)))
+        holding = asyncio.create_task(database.submit(viewed_by(EVERYTHING, hold)))
         await asyncio.to_thread(has_begun.wait, PATIENCE)
-        await database.store.run(viewed_by(EVERYTHING, between))
-        blocked = asyncio.create_task(database.store.run(viewed_by(EVERYTHING, waiter)))
+        await database.submit(viewed_by(EVERYTHING, between))
+        blocked = asyncio.create_task(database.submit(viewed_by(EVERYTHING, waiter)))
         await asyncio.to_thread(until, lambda: waiting(database) == 1)
         may_go.set()
         await holding
@@ -216,7 +216,7 @@ class Race:
             if self.over:
                 return
             try:
-                unit = await self.database.store.run(
+                unit = await self.database.submit(
                     viewed_by(EVERYTHING, lambda tx, n=number: self.press(tx, name, str(n)))
                 )
             except LookupError:
@@ -226,7 +226,7 @@ class Race:
 
     async def closer(self) -> None:
         await comes(lambda: len(self.acknowledged) > 3)
-        self.counted = await self.database.store.run(viewed_by(EVERYTHING, self.close))
+        self.counted = await self.database.submit(viewed_by(EVERYTHING, self.close))
         await comes(lambda: self.refused > 3)
         self.over = True
 

@@ -104,19 +104,19 @@ def test_sequencing_the_log_notifies_listeners_in_another_process(postgres: Data
         heard: list[int] = []
         postgres.store.listen(lambda: heard.append(len(heard)))
         await said(heard, 1)  # the connection is open
-        await other.store.run(lambda tx: tx.log.append("thing-done", "vote:1", {}))
+        await other.submit(lambda tx: tx.log.append("thing-done", "vote:1", {}))
         await asyncio.sleep(0.2)
         before = len(heard)
-        await other.store.run(lambda tx: tx.log.number_events(10))
+        await other.submit(lambda tx: tx.log.number_events(10))
         await said(heard, 2)
         await asyncio.to_thread(
             strange, postgres, f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE {THEM}"
         )
         await said(heard, 3)  # it is open again
-        await other.store.run(lambda tx: tx.log.append("thing-done", "vote:1", {}))
-        await other.store.run(lambda tx: tx.log.number_events(10))
+        await other.submit(lambda tx: tx.log.append("thing-done", "vote:1", {}))
+        await other.submit(lambda tx: tx.log.number_events(10))
         await said(heard, 4)
-        await other.store.run(lambda tx: tx.log.number_events(10))  # nothing to number, so no notification
+        await other.submit(lambda tx: tx.log.number_events(10))  # nothing to number, so no notification
         await asyncio.sleep(0.2)
         await postgres.store.close()
         return [before, len(heard)]
