@@ -54,7 +54,7 @@ from store.statements.queries import (
 )
 from store.statements.sql import Sql
 from store.statements.subject import Subject, cached_read
-from store.statements.viewing import select_hidden_as_text
+from store.statements.viewing import select_view_columns
 
 LAST_USE_PRECISION = timedelta(hours=1)
 """The stored time of an account's last use is only updated once it is this old."""
@@ -102,7 +102,7 @@ class Accounts(Subject):
             return None
         has_changed = _store_changes(self._sql, row, conversation_key, hints)
         # On PostgreSQL, a query of its own would cost every ballot another round trip.
-        self._sql.viewing.remember(row.id, row.hidden_groups)
+        self._sql.viewing.remember(row.id, row)
         is_admitted = key.platform is Platform.WEB or row.admitted
         person = KnownPerson(Identity(row.identity, key, row.id), read_member(row), is_admitted, has_changed)
         return replace(person, previous_hints=_read_earlier_hints(row)) if has_changed else person
@@ -495,7 +495,7 @@ def _select_known_person() -> Select[Any]:
             conversations.c.zone.label("place_zone"),
             conversations.c.parked,
             tenants.c.admitted_at.is_not(None).label("admitted"),
-            select_hidden_as_text(members.c.id).label("hidden_groups"),
+            *select_view_columns(members.c.id),
         )
         .select_from(identities)
         .join(members, members.c.id == identities.c.member_id)

@@ -133,6 +133,10 @@ class Calls(Subject):
     def is_present(self, call_id: int, member_id: int) -> bool:
         return self._sql.row(_select_presence, call_id=call_id, member_id=member_id) is not None
 
+    def list_present(self, call_id: int) -> set[int]:
+        """Returns the ids of the members who have checked in to a call."""
+        return {row.member_id for row in self._sql.rows_by(call_presences.c.call_id, call_id)}
+
     def set_absence(self, call: Call, member_id: int, *, is_absent: bool) -> None:
         """Stores whether a member cannot come to a call at its current start time."""
         self._sql.execute(delete(call_absences).filter_by(call_id=call.id, member_id=member_id))

@@ -20,7 +20,9 @@ from bot.domain.community_comparison import CommunityFileRefused, EntryChanges, 
 from bot.domain.groups.groups import FINAL_GROUP_STATES
 from bot.domain.meetings.agenda import ItemState
 from bot.domain.spelling import fold_text
+from bot.domain.votes.votes import LIVE_STATES
 from bot.ports.timers import TimerKind
+from bot.ports.viewers import EVERYTHING
 from store.groups import CHANGES_COLUMN, ENTRY_COLUMN, entry_to_json, read_changes, read_entry
 from store.mandates import Mandates
 from store.schema import metadata
@@ -69,8 +71,10 @@ def plan_entry_changes(
 
     Raises `CommunityFileRefused` if it cannot be loaded.
     """
-    _check_same_member_kind(sql, before, file)
-    group_changes, seat_changes = _compare_community(sql, before, file)
+    with sql.viewing.viewed_by(EVERYTHING):  # a group is in use even if the reader cannot see how
+        _check_same_member_kind(sql, before, file)
+        _check_no_vote_is_hidden(sql, file)
+        group_changes, seat_changes = _compare_community(sql, before, file)
     _check_nothing_missing(sql, group_changes, seat_changes, file)
     _check_names_free([*_list_groups_outside_file(sql), *_list_renamed(sql, group_changes)], file.groups)
     return group_changes, seat_changes
@@ -209,6 +213,18 @@ def _check_same_member_kind(sql: Sql, before: Community | None, file: Community)
     if before and before.members is not file.members and sql.execute(select(votes.c.id).limit(1)).first():
         problem = f"This community already has votes, so its members must remain {before.members}."
         raise CommunityFileRefused([f"{problem} Write `members: {before.members}`."])
+
+
+def _check_no_vote_is_hidden(sql: Sql, file: Community) -> None:
+    """Raises `CommunityFileRefused` if the file makes a group private during one of its votes."""
+    slugs = [group.slug for group in file.groups if group.is_private]
+    voting_groups = select(groups.c.slug).join(votes).where(votes.c.state.in_(LIVE_STATES)).distinct()
+    query = voting_groups.where(groups.c.slug.in_(slugs), groups.c.private_since.is_(None))
+    if problems := [
+        f"The group “{slug}” cannot become private during a vote. Add `private: yes` once that has closed."
+        for slug in sql.execute(query).scalars()
+    ]:
+        raise CommunityFileRefused(problems)
 
 
 def _check_nothing_missing(

@@ -6,12 +6,14 @@ file.
 """
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
 from sqlalchemy import delete, exists, select
 
 from bot.domain.files import FileProblem, FileState, StoredFile
+from bot.ports.viewers import COMMON
 from store.drawings import Renderings
 from store.file_contents import FileContents
 from store.schema.files import attachments, file_downloads, file_reservations, files
@@ -87,7 +89,13 @@ class Files(Subject):
         """
         with self._sql.limit_to_part(attachments, subject):
             rows = self._sql.rows_by(attachments.c.subject, subject)
-        return self.list_by_ids(row.file_id for row in rows)
+        return [self._mark_if_private(file) for file in self.list_by_ids(row.file_id for row in rows)]
+
+    def _mark_if_private(self, file: StoredFile) -> StoredFile:
+        if not (file.is_picture and self._sql.list_private_groups()):
+            return file
+        with self._sql.viewing.viewed_by(COMMON):
+            return replace(file, is_private=self.get(file.id) is None)
 
     def list_subjects(self, file_id: int) -> list[str]:
         """Returns the keys of the subjects that a file is attached to. There are none until it is posted."""
@@ -149,4 +157,4 @@ class Files(Subject):
 
 
 def read_file(row: Any) -> StoredFile:  # noqa: ANN401 - a row
-    return read_row(StoredFile, row, secret=row.secret or "")
+    return read_row(StoredFile, row, secret=row.secret or "", is_private=False)

@@ -26,3 +26,6 @@ class JoinWishes(Subject):
         """Deletes a request to join, and returns whether there was one."""
         statement = delete(wishes).where(wishes.c.member_id == member_id, wishes.c.group_id == group_id)
         return self._sql.execute_write(statement) > 0
+
+    def delete_of_group(self, group_id: int) -> None:
+        self._sql.execute(delete(wishes).where(wishes.c.group_id == group_id))

@@ -14,6 +14,8 @@ from sqlalchemy import Select, bindparam, exists, func, select, update
 from bot.domain.groups.groups import NON_VOTING_ROLES, Role
 from bot.domain.groups.memberships import Membership
 from store.schema.groups import memberships
+from store.schema.people import members
+from store.seats import select_seats_of_member
 from store.statements.queries import is_in_parameter, read_row
 from store.statements.subject import Subject, cached_read
 
@@ -92,8 +94,25 @@ class Memberships(Subject):
         return [_read_membership(row) for row in self._sql.rows(_select_of_member, member_id=member_id)]
 
     def list_group_ids(self, member_id: int) -> set[int]:
-        """Returns the ids of the groups in which a member currently has any role."""
-        return {membership.group_id for membership in self.of_member(member_id)}
+        """Returns the ids of the groups in which a member has any role or, in a private one, a seat."""
+        group_ids = {membership.group_id for membership in self.of_member(member_id)}
+        if private_ids := self._sql.list_private_groups():
+            own_seats = self._sql.rows(select_seats_of_member, member_id=member_id)
+            group_ids |= {seat.group_id for seat in own_seats if seat.group_id in private_ids}
+        return group_ids
+
+    def list_during(
+        self, group_id: int, organisation_ids: Collection[int], since: datetime | None
+    ) -> Sequence[Membership]:
+        """Returns these organisations' memberships in a group that have not ended before `since`.
+
+        Without `since`, it returns the current ones. The oldest comes first. People who have left their
+        organisation are left out.
+        """
+        rows = self._sql.rows(
+            _select_during, group_id=group_id, organisations=tuple(organisation_ids), since=since
+        )
+        return list(map(_read_membership, rows))
 
     def join(
         self, group_id: int, member_id: int, organisation_id: int, role: Role, *, founder: bool = False
@@ -158,6 +177,17 @@ def _select_ended() -> Select[Any]:
         membership.group_id == bindparam("group_id"), membership.until >= bindparam("since")
     )
     return ended.order_by(membership.until, membership.id)
+
+
+def _select_during() -> Select[Any]:
+    membership = memberships.c
+    query = select(memberships).join(members, members.c.id == membership.member_id)
+    return query.where(
+        membership.group_id == bindparam("group_id"),
+        is_in_parameter(membership.organisation_id, "organisations"),
+        membership.until.is_(None) | (membership.until >= bindparam("since")),
+        members.c.organisation_id == membership.organisation_id,
+    ).order_by(membership.since, membership.id)
 
 
 def _select_last_change() -> Select[Any]:

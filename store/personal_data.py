@@ -7,17 +7,19 @@ names the columns that members write in their own name, and `words` those with o
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import ColumnElement, Table, false, or_, select
+from sqlalchemy import ColumnElement, Select, Table, false, or_, select
 
 from bot.domain.keys import Key
 from bot.domain.people.retention import PersonalDataKind
 from bot.ports.people import StoredRow
+from bot.ports.viewers import EVERYTHING
 from store.erasures import match_member_in_json
 from store.rosters import has_account_hash
 from store.schema import metadata
 from store.schema.files import files
 from store.schema.inventory import INVENTORY, list_member_columns
 from store.schema.people import codes, conversations, identities, members
+from store.schema.privacy import HIDDEN_ROWS
 from store.schema.record import events, requests
 from store.schema.votes import clicks
 from store.statements.subject import Subject
@@ -42,9 +44,49 @@ class PersonalData(Subject):
             if data_kind is None:
                 continue
             query = select(table).where(_is_about_member(table, member_id, accounts))
-            for row in self._sql.execute(query).mappings():
-                values = _hide_others(table, dict(row), member_id)
+            for row in self._read_rows(table, query):
+                values = _hide_others(table, row, member_id)
                 yield StoredRow(table.name, data_kind, values if with_shared else _hide_shared(table, values))
+
+    def _read_rows(self, table: Table, query: Select[Any]) -> list[Mapping[str, Any]]:
+        """Returns all rows. Those of a private group that the member has left keep only their own words."""
+        visible_rows: list[Mapping[str, Any]] = [dict(row) for row in self._sql.execute(query).mappings()]
+        if table not in HIDDEN_ROWS or not self._sql.find_hidden():
+            return visible_rows
+        visible_keys = {_read_key(table, row) for row in visible_rows}
+        with self._sql.viewing.viewed_by(EVERYTHING):
+            all_rows = [dict(row) for row in self._sql.execute(query).mappings()]
+        return [
+            row if _read_key(table, row) in visible_keys else _keep_own_words(table, row) for row in all_rows
+        ]
+
+
+def _read_key(table: Table, row: Mapping[str, Any]) -> tuple[Any, ...]:
+    return tuple(row[column.name] for column in table.primary_key)
+
+
+_OWN_WORDS = {
+    "updates": "text",
+    "update_versions": "text",
+    "remarks": "text",
+    "files": "name",
+    "steps": "reason",
+    "quick_polls": "question",
+    "quick_answers": "choices",
+    "ballots": "choice",
+    "superseded": "choice",
+}
+"""The columns of a private group's content that nobody but the member whom the row names has written."""
+_LASTING_COLUMNS = frozenset(
+    {"id", "group_id", "update_id", "vote_id", "poll_id", "call_id", "at", "posted_at", "created_at"}
+)
+"""They say what a row belongs to and when it was written, and do not change afterwards."""
+
+
+def _keep_own_words(table: Table, row: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Empties the columns with what others have written in a private group, or can still change there."""
+    kept = {*_LASTING_COLUMNS, _OWN_WORDS.get(table.name), *(c.name for c in list_member_columns(table))}
+    return {name: value if name in kept else None for name, value in row.items()}
 
 
 def _is_about_member(table: Table, member_id: int, accounts: Sequence[Any]) -> ColumnElement[bool]:

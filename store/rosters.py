@@ -76,6 +76,19 @@ class Rosters(Subject):
         """Whether a channel was private when its roster was last read."""
         return any(row.is_private for row in self._sql.rows_by(rosters.c.conversation_id, conversation_id))
 
+    def find_name(self, conversation_id: int) -> str:
+        """Returns a channel's name when its roster was last read, or ""."""
+        return next(
+            (row.name or "" for row in self._sql.rows_by(rosters.c.conversation_id, conversation_id)), ""
+        )
+
+    def list_owner_ids(self, platform: Platform, users: Collection[str]) -> set[int]:
+        """Returns the ids of the members who have one of these accounts. `users` are the platform's ids."""
+        owners = select(identities.c.member_id).filter_by(platform=platform.value)
+        return set(
+            self._sql.execute(owners.where(identities.c.external.in_(users), is_account_open())).scalars()
+        )
+
     @cached_read
     def is_catching_up(self) -> bool:
         """Whether a process is making its first attempt to read a missing or outdated roster."""

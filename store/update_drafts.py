@@ -9,15 +9,20 @@ from typing import Any
 from sqlalchemy import select
 
 from bot.domain.files import format_file_ids, parse_file_ids
-from bot.domain.groups.updates import UpdateContent, UpdateDraft
+from bot.domain.groups.updates import UpdateContent, UpdateDraft, UpdateOrigin
 from store.schema.groups import update_drafts
 from store.statements.queries import read_row
 from store.statements.subject import Subject
 
 
 class UpdateDrafts(Subject):
-    def add(self, member_id: int, content: UpdateContent, origin: str | None) -> UpdateDraft:
-        author = {"member_id": member_id, "origin": origin, "at": self._sql.now}
+    def add(self, member_id: int, content: UpdateContent, origin: UpdateOrigin | None) -> UpdateDraft:
+        author = {
+            "member_id": member_id,
+            "origin": origin.message if origin else None,
+            "is_copy": origin is None or origin.is_copy,
+            "at": self._sql.now,
+        }
         return _read_draft(
             self._sql.insert_returning(update_drafts, **author, **_build_content_columns(content))
         )
@@ -52,6 +57,6 @@ def _build_content_columns(content: UpdateContent) -> dict[str, Any]:
 
 
 def _read_draft(row: Any) -> UpdateDraft:  # noqa: ANN401 - a row
-    return read_row(
-        UpdateDraft, row, content=UpdateContent(row.text, row.objective, parse_file_ids(row.file_ids or ""))
-    )
+    content = UpdateContent(row.text, row.objective, parse_file_ids(row.file_ids or ""))
+    origin = UpdateOrigin(row.origin, row.is_copy) if row.origin else None
+    return read_row(UpdateDraft, row, content=content, origin=origin)

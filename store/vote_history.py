@@ -15,7 +15,7 @@ from sqlalchemy import Select, bindparam, select, update
 from bot.domain.votes.history import Step, StepKind
 from bot.domain.votes.places import MergedPlaces, read_merged_places
 from bot.ports.votes import RandomDrawSeed
-from store.schema.votes import lots, reruns, steps
+from store.schema.votes import lots, reruns, steps, votes
 from store.statements.subject import Subject, cached_read
 
 
@@ -49,6 +49,8 @@ class VoteHistory(Subject):
     def add_rerun(self, vote_id: int, rerun_id: int) -> None:
         """Links a vote to its rerun. The table's primary key allows only one."""
         self._sql.insert(reruns, vote_id=vote_id, rerun_id=rerun_id)
+        if self._has(select(votes.c.id).filter_by(id=vote_id, is_common=True)):
+            self._sql.update(votes, rerun_id, is_common=True)
 
     def find_original_id(self, vote_id: int) -> int | None:
         """Returns the id of the vote that this one repeats, or None."""

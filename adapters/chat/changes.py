@@ -15,8 +15,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.domain.people.people import IdentityKey, Platform
+from bot.facts.channels import find_thread_key
 from bot.people import closed_accounts, home_workspaces, workspaces
 from bot.ports import Store, Transaction
+from bot.privacy.channels import unlink_public_channel
 from bot.requests import ConversationKey, Reply
 from bot.sending import log_failure
 
@@ -50,6 +52,19 @@ class PlatformChanges:
         The channel counts as reaching nobody until its members have been fetched again.
         """
         await self.store.run(lambda tx: workspaces.invalidate_rosters(tx, channel))
+
+    async def record_public_channel(self, key: ConversationKey) -> None:
+        """Records that a channel has become public, which ends its link to a private group at once."""
+
+        def unlink(tx: Transaction) -> None:
+            if channel := tx.conversations.get(key):
+                unlink_public_channel(tx, channel)
+
+        await self.store.run(unlink)
+
+    async def shares_thread(self, channel: ConversationKey, origin: str) -> bool:
+        """Whether the replies under a person's message are shared, because that has become an update."""
+        return bool(await self.store.read(lambda tx: find_thread_key(tx, channel, origin)))
 
     async def has_account_changed(self, account: IdentityKey, *, is_closed: bool) -> bool:
         """Whether the account is known, and its stored state differs from `is_closed`."""

@@ -45,6 +45,7 @@ from bot.files import downloads
 from bot.files.downloads import FileDownloader
 from bot.phrases import Localizers
 from bot.ports import Store
+from bot.ports.messenger import Connection, Messenger
 from bot.ports.viewed_store import ViewedStore
 from bot.ports.viewers import EVERYTHING
 from bot.sending import RetryingStore, Sender
@@ -89,10 +90,14 @@ async def open_application(
         )
 
         # There is a cycle here. The command handler needs `downloader` and `round_job`. These need
-        # `platforms`, `stage` and `jobs`, which in turn need the command handler. The two lambdas below
+        # `platforms`, `stage` and `jobs`, which in turn need the command handler. The two functions below
         # therefore use names that are assigned further down. Neither is called before then.
         files = DatabaseFiles(store, settings.file_quota * MEGABYTE, settings.database_folder)
-        downloader = FileDownloader(store, files, lambda key: (stage or platforms).messengers.get(key))  # noqa: PLW0108 - opened below
+
+        def find_messenger(connection: Connection) -> Messenger | None:
+            return (stage or platforms).messengers.get(connection)
+
+        downloader = FileDownloader(store, files, find_messenger)
         # A round can close votes. Such irreversible work pauses after the clock has jumped ahead.
         round_job = scheduler.repeat(lambda: stage.tick() if stage else _run_jobs(jobs), is_irreversible=True)
 
@@ -108,6 +113,7 @@ async def open_application(
                 without_pages=list_platforms_without_pages(settings, url),
                 occurrences=list_occurrences,
                 downloader=downloader if settings.stores_files else None,
+                find_messenger=find_messenger,
                 # The board is the web page with the recent decisions, the groups and the next meeting.
                 has_public_board=settings.board == "public",
             )

@@ -38,7 +38,7 @@ from bot.people.erasure import ErasureForecast, forecast_erasures
 from bot.people.identity_rules import issue_operator_code
 from bot.ports import Transaction
 from bot.ports.viewed_store import ViewedStore, viewed_by
-from bot.ports.viewers import EVERYTHING
+from bot.ports.viewers import COMMON, EVERYTHING
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis.findings import Diagnosis
 from bot.votes.restoring import RestoreSummary, begin_epoch
@@ -173,7 +173,7 @@ class Maintenance:
             return describe_restored(restored, "Restored the backup from")
 
     def export(self, what: str, number: int, folder: Path) -> str:
-        """Writes the signed record, as members may see it, into a new folder. The bot may be running.
+        """Writes the signed record, as all members may see it, into a new folder. The bot may be running.
 
         `what` is "community", "meeting" or "vote", and `number` is the id of the meeting or vote. Returns a
         confirmation, or "" if there is no such meeting or vote.
@@ -185,7 +185,7 @@ class Maintenance:
             scope = find_export_scope(tx, what, number)
             return write_record(tx, scope, signer.public_key) if scope else None
 
-        files = run_async(read_from_store(settings, write))
+        files = run_async(read_from_store(settings, viewed_by(COMMON, write)))
         if files is None:
             return ""
         # The record is for members, not for this machine's other users.

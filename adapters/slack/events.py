@@ -83,7 +83,7 @@ def read_invitation(payload: Payload, connection: SlackConnection) -> IncomingMe
 def read_message(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
     """Reads a `message` event, if it concerns us.
 
-    We do not read what people write to each other elsewhere.
+    We do not read what people write to each other elsewhere, except under a message that became an update.
     """
     event = value_at(payload, "event")
     # A deleted message with replies leaves a placeholder (“tombstone”), which Slack reports as an edit.
@@ -95,9 +95,20 @@ def read_message(payload: Payload, connection: SlackConnection) -> IncomingMessa
     return (
         _read_private_message(payload, connection)
         or _read_mentioning_message(payload, connection)
-        or _read_thread_reply(payload, connection)
+        or read_thread_reply(payload, connection)
         or _read_former_mention(payload, connection)
     )
+
+
+def find_foreign_thread(payload: Payload, connection: SlackConnection) -> tuple[ConversationKey, str] | None:
+    """Returns the channel and the origin of a person's message, if the event is a reply in its thread."""
+    event = value_at(payload, "event")
+    message = _find_new_or_edited_message(event, value_at(event, "subtype"))
+    bot_id = _find_bot_user_id(payload)
+    if message is None or not _is_persons_reply(message, bot_id) or _is_in_our_thread(message, bot_id):
+        return None
+    conversation = build_conversation_key(identifier_at(event, "channel"), connection)
+    return conversation, build_message_origin(conversation, {"ts": message["thread_ts"]})
 
 
 def read_file_removal(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
@@ -201,12 +212,20 @@ def _read_private_message(payload: Payload, connection: SlackConnection) -> Inco
     return _build_incoming_message(payload, request, thread, message, text)
 
 
-def _read_thread_reply(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
-    """Reads a new or edited reply in the thread of one of our messages."""
+def read_thread_reply(
+    payload: Payload, connection: SlackConnection, *, parent_origin: str = ""
+) -> IncomingMessage | None:
+    """Reads a new or edited reply in the thread of one of our messages.
+
+    With `parent_origin`, it reads a reply in the thread of that message, which a person has written.
+    """
     event = value_at(payload, "event")
     subtype = value_at(event, "subtype")
     message = _find_new_or_edited_message(event, subtype)
-    if message is None or not _is_reply_in_our_thread(message, _find_bot_user_id(payload)):
+    bot_id = _find_bot_user_id(payload)
+    if message is None or not _is_persons_reply(message, bot_id):
+        return None
+    if not (parent_origin or _is_in_our_thread(message, bot_id)):
         return None
     text = message.get("text")
     if not isinstance(text, str):
@@ -218,7 +237,7 @@ def _read_thread_reply(payload: Payload, connection: SlackConnection) -> Incomin
     thread = token_at(message, "thread_ts")
     conversation = ConversationKey(Platform.SLACK, connection.team, channel, personal=False)
     # For an edit, `answers` stays empty, so that the edit can only change a comment that we already know.
-    parent_reference = f"{channel}:{thread}" if is_new else ""
+    parent_reference = (parent_origin or f"{channel}:{thread}") if is_new else ""
     request = replace(
         _build_message_request(payload, message, connection, conversation, text),
         answers=parent_reference,
@@ -261,17 +280,17 @@ def _build_incoming_message(
     return IncomingMessage(request, thread, should_offer_as_update=should_offer)
 
 
-def _is_reply_in_our_thread(message: Mapping[str, object], bot_id: object) -> bool:
-    """Whether a person wrote it in the thread of one of our messages.
+def _is_in_our_thread(reply: Mapping[str, object], bot_id: object) -> bool:
+    """If Slack does not say who began the thread, it counts as ours."""
+    return reply.get("parent_user_id") in (None, bot_id)
 
-    If Slack does not say who began the thread, it counts as ours.
-    """
+
+def _is_persons_reply(message: Mapping[str, object], bot_id: object) -> bool:
+    """Whether a person wrote it in a thread."""
     thread = message.get("thread_ts")
     if thread is None or thread == message.get("ts") or message.get("bot_id") is not None:
         return False
-    is_our_thread = message.get("parent_user_id") in (None, bot_id)
-    is_by_person = message.get("user") not in (None, bot_id)
-    return is_our_thread and is_by_person
+    return message.get("user") not in (None, bot_id)
 
 
 def _find_bot_user_id(payload: Payload) -> object:

@@ -7,6 +7,7 @@ request, `event` is the event inside the payload, and `call` is our own `Call` f
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 
 from slack_bolt.async_app import AsyncAck, AsyncApp, AsyncBoltRequest
 from slack_bolt.authorization import AuthorizeResult
@@ -26,12 +27,14 @@ from adapters.slack.interactions import Interaction
 from adapters.slack.people import SLACK_SYSTEM_USERS
 from adapters.slack.workspace import Workspace
 from bot.ports import Overloaded
+from bot.requests import ConversationKey
 
 OUR_ACTION_IDS = re.compile(f"^{ACTION_ID_PREFIX}")
 ANY_NAME = re.compile("")
 CHANNEL_CLOSED_EVENTS = re.compile("^(channel|group)_(archive|deleted|left)$")
 """The events after which we cannot write in a public or private channel."""
-CHANNEL_CONVERTED_SUBTYPES = ("channel_convert_to_private", "channel_convert_to_public")
+MADE_PUBLIC_SUBTYPE = "channel_convert_to_public"
+CHANNEL_CONVERTED_SUBTYPES = ("channel_convert_to_private", MADE_PUBLIC_SUBTYPE)
 """The messages with which Slack says that a channel has become private or public."""
 BUSY_RETRY_AFTER_SECONDS = 1.0
 
@@ -117,6 +120,8 @@ class Listeners:
     # Bolt acknowledges an event when its listener returns. After an error, Slack sends the event again.
 
     async def _on_message(self, event: Payload, call: Call) -> None:
+        if event.get("subtype") == MADE_PUBLIC_SUBTYPE:
+            await self._handlers.record_public_channel(call.workspace, identifier_at(event, "channel"))
         if event.get("subtype") in CHANNEL_CONVERTED_SUBTYPES:
             await self._on_channel_changed(event, call)
             return
@@ -124,6 +129,16 @@ class Listeners:
             await self._handlers.answer_message(call.workspace, removal)
         if message := await call.read(events.read_message):
             await self._handlers.answer_message(call.workspace, message)
+        elif thread := events.find_foreign_thread(call.payload, call.workspace.connection):
+            await self._on_foreign_reply(call, *thread)
+
+    async def _on_foreign_reply(self, call: Call, conversation: ConversationKey, origin: str) -> None:
+        """Handles a reply under a person's message. It is read only if that message became an update."""
+        call.has_listener = True
+        if not await self._handlers.shares_thread(conversation, origin):
+            return
+        if reply := await call.read(partial(events.read_thread_reply, parent_origin=origin)):
+            await self._handlers.answer_message(call.workspace, reply)
 
     async def _on_mention(self, call: Call) -> None:
         if mention := await call.read(events.read_mention):

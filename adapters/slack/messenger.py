@@ -40,6 +40,8 @@ METADATA_EVENT_TYPE = "plenary"
 MAX_SEARCHED_MESSAGES = 100
 MAX_SEARCHED_REPLIES = 999
 """Slack returns the oldest replies first, so we read the whole thread."""
+_SHARING_FLAGS = ("is_ext_shared", "is_pending_ext_shared")
+"""They say that a channel is shared with another company, or is about to be."""
 MEMBERS_PER_PAGE = 200
 """Slack recommends no more."""
 ACCOUNT_INACTIVE_CODE = "account_inactive"
@@ -144,8 +146,13 @@ class SlackMessenger:
         # If Slack does not say, the channel counts as neither open nor private.
         is_private = value_at(channel_info, "is_private")
         display_name = f"#{name}" if name else None
+        is_shared = any(value_at(channel_info, flag) is True for flag in _SHARING_FLAGS)
         return ChannelAccess(
-            link, is_open=is_private is False, name=display_name, is_private=is_private is True
+            link,
+            is_open=is_private is False,
+            name=display_name,
+            is_private=is_private is True,
+            is_surely_private=is_private is True and not is_shared,
         )
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:

@@ -258,6 +258,13 @@ class Command:
 
     `execute` then registers them, and the handler attaches them; see `bot.files.attaching`.
     """
+    admits_outsiders: bool = False
+    """Whether it may name a private group that the sender is not in.
+
+    The store hides that group's content from the handler, which must then neither need nor add any.
+    """
+    asks_platform: bool = False
+    """Whether it needs to know if its channel is private, and who is in it; see `Request.channel`."""
     only_shows: bool = False
     """Whether it stores no more than a preview, a private link or a bookmark.
 
@@ -418,6 +425,8 @@ class CommandFields(TypedDict, total=False):
     is_offered: Callable[[Transaction], bool]
     never_asks: bool
     takes_files: bool
+    admits_outsiders: bool
+    asks_platform: bool
     only_shows: bool
     is_never_cut: bool
     is_part_of_ballot: bool

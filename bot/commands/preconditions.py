@@ -14,6 +14,7 @@ from bot.commands.command import Command, Takes
 from bot.commands.context import ArgumentValue, Context
 from bot.commands.values import resolve_values
 from bot.domain.refusal import NotAllowed, Refusal
+from bot.facts.privacy import OutsiderRefused
 from bot.phrases import gettext_noop
 from bot.requests import Args
 from bot.views import Choice, Form, Input
@@ -31,7 +32,10 @@ def predict_refusal(ctx: Context, raw_values: Mapping[str, str]) -> Refusal | No
     """
     if not ctx.command.has_preconditions:
         return None
-    values = _resolve_subject(ctx, raw_values)
+    try:
+        values = _resolve_subject(ctx, raw_values)
+    except OutsiderRefused as refusal:
+        return refusal
     if values is None:
         return None
     # The copy has its own collections, so that the checks leave no trace in `ctx`.
@@ -56,6 +60,8 @@ def _resolve_subject(ctx: Context, raw_values: Mapping[str, str]) -> dict[str, A
     names = _list_checked_names(ctx.command)
     try:
         values = resolve_values(ctx, {name: raw_values[name] for name in names if raw_values.get(name)})
+    except OutsiderRefused:
+        raise
     except Refusal:  # a misspelt name, which the sender can correct in the form
         return None
     if subject.name not in values:

@@ -88,6 +88,8 @@ class StoredFile:
     removed_at: datetime | None = None
     removal_reason: str = ""
     """Why the secretariat removed the file. Empty if its author removed it."""
+    is_private: bool = False
+    """Whether it is a picture that only a private group can read. Only `list_attached` finds that out."""
 
     @property
     def is_kept(self) -> bool:

@@ -20,6 +20,8 @@ def join_key(*parts: str | int | datetime) -> str:
 class Key(StrEnum):
     """The first part of a key, which says what kind of thing the key identifies."""
 
+    ACCESS = "access"
+    """A change of who can read a private group."""
     ACTION = "action"
     """An action item."""
     AGENDA = "agenda"

@@ -42,6 +42,8 @@ class Relation(StrEnum):
     """The person whose ballot counts for the unit."""
     LEAD = "lead"
     """A lead or co-lead of the group."""
+    PRIVATE_LEAD = "private-lead"
+    """A lead of a private group, who does there what the secretariat and the chair cannot see to."""
     ANY_LEAD = "any-lead"
     ANY_DELEGATE = "any-delegate"
     FOCAL_POINT = "focal-point"
@@ -105,6 +107,8 @@ class Action(StrEnum):
     OPEN_PLENARY_VOTE = "open-plenary-vote"
     DECIDE = "decide"
     """Record the decisions of a meeting, and assign action items."""
+    CHANGE_ACTION = "change-action"
+    """Correct, reassign or withdraw an action item."""
     FINISH = "finish"
     """Mark an action item as done."""
     DRAFT_BODY_VOTE = "draft-body-vote"
@@ -156,15 +160,16 @@ _ALLOWED_RELATIONS: Mapping[Action, tuple[Relation, ...]] = MappingProxyType(
         Action.DRAFT_PLENARY_MOTION: (Relation.ANY_LEAD, Relation.CHAIR, Relation.SECRETARY),
         Action.OPEN_PLENARY_VOTE: (Relation.CHAIR, Relation.SECRETARY),
         Action.DECIDE: (Relation.CHAIR, Relation.SECRETARY),
-        Action.FINISH: (Relation.OWNER, Relation.SECRETARY),
+        Action.CHANGE_ACTION: (Relation.CHAIR, Relation.SECRETARY, Relation.PRIVATE_LEAD),
+        Action.FINISH: (Relation.OWNER, Relation.SECRETARY, Relation.PRIVATE_LEAD),
         Action.DRAFT_BODY_VOTE: (Relation.BODY_CHAIR, Relation.SECRETARY),
         Action.OPEN_BODY_VOTE: (Relation.BODY_CHAIR,),
         Action.BREAK_TIE: (Relation.BODY_CHAIR,),
         Action.DRAW_LOT: (Relation.BODY_CHAIR,),
-        Action.DRAW_LOT_AS_CHAIR: (Relation.CHAIR,),
+        Action.DRAW_LOT_AS_CHAIR: (Relation.CHAIR, Relation.PRIVATE_LEAD),
         Action.RULE_ON_CHALLENGE: (Relation.BODY_CHAIR,),
-        Action.RULE_AS_CHAIR: (Relation.CHAIR,),
-        Action.CERTIFY: (Relation.SECRETARY,),
+        Action.RULE_AS_CHAIR: (Relation.CHAIR, Relation.PRIVATE_LEAD),
+        Action.CERTIFY: (Relation.SECRETARY, Relation.PRIVATE_LEAD),
         Action.CERTIFY_AS_CHAIR: (Relation.CHAIR,),
     }
 )
@@ -196,6 +201,10 @@ class Actor(Protocol):
     @property
     def leads(self) -> frozenset[int]:
         """The ids of the groups that this person leads or co-leads."""
+
+    @property
+    def leads_in_private(self) -> frozenset[int]:
+        """Those of `leads` that are private."""
 
     @property
     def focal_of(self) -> frozenset[int]:
@@ -328,11 +337,12 @@ _PERSONAL_RELATIONS = frozenset(
 _OUTSIDER_RELATIONS = frozenset({Relation.EVERYONE, Relation.ADMITTED, Relation.SELF})
 """The relations that a person can have without belonging to the community."""
 
-_GROUP_ROLES = frozenset({Relation.LEAD, Relation.FOCAL_POINT, Relation.BODY_CHAIR})
+_GROUP_ROLES = frozenset({Relation.LEAD, Relation.PRIVATE_LEAD, Relation.FOCAL_POINT, Relation.BODY_CHAIR})
 
 _IDS_BY_ROLE: Mapping[Relation, Callable[[Actor], frozenset[int]]] = MappingProxyType(
     {
         Relation.LEAD: lambda actor: actor.leads,
+        Relation.PRIVATE_LEAD: lambda actor: actor.leads_in_private,
         Relation.FOCAL_POINT: lambda actor: actor.focal_of,
         Relation.BODY_CHAIR: lambda actor: actor.chairs,
         Relation.OWN_DELEGATE: lambda actor: actor.delegate_of,
@@ -353,6 +363,7 @@ _RELATION_TESTS: Mapping[Relation, Callable[[Actor, Target], bool]] = MappingPro
         Relation.UNIT_DELEGATE: _is_voter,
         Relation.OBJECTOR: _is_same_person,
         Relation.LEAD: lambda actor, target: target.group_id in actor.leads,
+        Relation.PRIVATE_LEAD: lambda actor, target: target.group_id in actor.leads_in_private,
         Relation.FOCAL_POINT: lambda actor, target: target.group_id in actor.focal_of,
         Relation.ANY_DELEGATE: lambda actor, _: bool(actor.delegate_of),
         Relation.ANY_LEAD: lambda actor, _: bool(actor.leads),

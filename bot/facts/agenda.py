@@ -37,6 +37,7 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
+from bot.ports.viewed_store import in_common_view
 
 
 def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
@@ -121,15 +122,19 @@ def has_usual_items(stored: Sequence[Item]) -> bool:
     return any(item.source_kind is SourceKind.OPENING for item in stored)
 
 
+@in_common_view
 def list_groups_on_agenda(tx: Transaction, meeting: Meeting, *, is_usual: bool) -> set[int]:
     """Returns the ids of the groups that have an item.
 
     These are the advisory group and the groups with something to report. If `is_usual`, the groups that still
-    owe their report are included. A group that has answered “Nothing to report” has no item.
+    owe their report are included. A group that has answered “Nothing to report” has no item, and neither has
+    one that was private when the meeting began.
     """
-    groups = tx.groups.all()
+    groups = [group for group in tx.groups.all() if not group.was_private_at(meeting.starts_at)]
     advisory_ids = {group.id for group in groups if group.kind is GroupKind.ADVISORY}
-    presenting_ids = _list_presenting_group_ids(tx, meeting.id) | advisory_ids
+    presenting_ids = (
+        _list_presenting_group_ids(tx, meeting.id) & {group.id for group in groups}
+    ) | advisory_ids
     if not is_usual:
         return presenting_ids
     reported_ids = {r.group_id for r in tx.updates.list_reports(meeting.id) if r.withdrawn_at is None}

@@ -31,8 +31,10 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_series, has_usual_items, list_groups_on_agenda, was_discarded_unseen
 from bot.ports import Transaction
+from bot.ports.viewed_store import in_common_view
 
 
+@in_common_view
 def add_automatic_items(tx: Transaction, meeting_id: int) -> None:
     """Adds an item for each source to an agenda that is not closed. It is idempotent.
 

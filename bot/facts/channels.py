@@ -10,6 +10,8 @@ from collections.abc import Collection
 from bot.domain.keys import Key
 from bot.ports import Transaction
 from bot.ports.rosters import KnownChannel
+from bot.ports.viewers import ChannelViewer
+from bot.requests import ConversationKey
 
 
 def show_in_channels(tx: Transaction, key: str, group_id: int) -> None:
@@ -24,8 +26,8 @@ def show_to_community(tx: Transaction, key: str) -> None:
 
 
 def warn_if_private(tx: Transaction, conversation_id: int, group_id: int) -> None:
-    """Warns a private channel that all members can read what its people post to the group."""
-    if tx.rosters.is_private(conversation_id):
+    """Warns a private channel that all members can read what its people post to an open group."""
+    if tx.rosters.is_private(conversation_id) and not tx.groups.get(group_id).is_private:
         tx.slots.show(Key.NOT_PRIVATE.of(group_id), conversation_id)
 
 
@@ -58,3 +60,19 @@ def _list_working_channels(tx: Transaction, group_id: int) -> list[KnownChannel]
     """Returns the group's channels that work: their people are known, and their connection is not broken."""
     known = tx.rosters.list_channels(group_id)
     return [channel for channel in known if channel.connection not in tx.senders.list_broken()]
+
+
+def find_thread_key(tx: Transaction, key: ConversationKey, answered_message: str) -> str:
+    """Returns the key of what a message in a channel shows, such as "update:12", or "".
+
+    `answered_message` is a `Request.answers`. A person's own message shows the update that was typed in it,
+    if it was addressed to Plenary and the channel is linked to the update's group.
+    """
+    if shown_key := tx.slots.find_key(key, answered_message):
+        return shown_key
+    channel = tx.conversations.get(key)
+    if channel is None or channel.follows is None:
+        return ""
+    with tx.viewed_by(ChannelViewer(channel.id)):
+        update = tx.updates.find_with_shared_thread(channel.follows, answered_message)
+    return Key.UPDATE.of(update.id) if update else ""

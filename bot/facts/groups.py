@@ -58,6 +58,11 @@ def list_reporting_groups(tx: Transaction) -> list[Group]:
     return [g for g in tx.groups.all() if g.kind is GroupKind.WORKING and g.state not in ENDED_STATES]
 
 
+def list_groups_owing_reports(tx: Transaction) -> list[Group]:
+    """Returns the groups that are asked for their reports. A private group may send one, but owes none."""
+    return [group for group in list_reporting_groups(tx) if not group.is_private]
+
+
 def list_vacant_roles(tx: Transaction, group: Group) -> list[Role]:
     """Returns which of lead and focal point a group lacks.
 
@@ -104,14 +109,7 @@ def list_polled_ids(tx: Transaction, group: Group) -> set[int]:
     if group.kind is GroupKind.PLENARY:
         everybody = tx.people.list_by_ids(tx.people.list_ids_in_community())
         return {member.id for member in everybody if member.organisation_id is not None}
-    seats = (seat for seat in tx.seats.all() if seat.group_id == group.id)
-    holders = {
-        member_id
-        for seat in seats
-        for member_id in (seat.holder_id, seat.stand_in_id)
-        if member_id is not None
-    }
-    return list_member_ids(tx, group.id) | holders
+    return list_member_ids(tx, group.id) | tx.seats.list_people(group.id)
 
 
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:
@@ -158,10 +156,13 @@ def list_people_in_charge(tx: Transaction, group: Group) -> list[Member]:
 
 
 def list_lead_ids(tx: Transaction, group_id: int) -> set[int]:
-    """Returns the member ids of the leads and co-leads."""
-    return {
-        officer.member_id for officer in tx.memberships.list_officers(group_id) if officer.role in LEAD_ROLES
-    }
+    """Returns the member ids of the leads and co-leads. The chair of a private body acts as its lead."""
+    lead_ids = {m.member_id for m in tx.memberships.list_officers(group_id) if m.role in LEAD_ROLES}
+    return lead_ids.union(_list_acting_chair_ids(tx, group_id))
+
+
+def _list_acting_chair_ids(tx: Transaction, group_id: int) -> list[int]:
+    return tx.seats.list_chair_ids(group_id) if tx.groups.get(group_id).is_private else []
 
 
 def list_focal_point_ids(tx: Transaction, group_id: int) -> set[int]:
@@ -183,6 +184,8 @@ def list_group_voters(tx: Transaction, group_id: int, organisation_id: int) -> l
 
     Related organisations share the voters of the topmost one. The group's observers and guests cannot vote.
     """
+    if tx.groups.get(group_id).is_private:
+        return [tx.people.member(v.member_id) for v in tx.voters.of_private_group(group_id, organisation_id)]
     top = find_top_organisation(organisation_id, tx.organisations.of_unit(organisation_id))
     voters = find_voters(
         organisation_unit(top.id),
@@ -194,16 +197,18 @@ def list_group_voters(tx: Transaction, group_id: int, organisation_id: int) -> l
 
 
 def list_member_ids(tx: Transaction, group_id: int) -> set[int]:
-    """Returns the ids of everybody in a group, in any role."""
-    return {membership.member_id for membership in tx.memberships.of_group(group_id)}
+    """Returns the ids of everybody in a group, in any role. In a private body, a seat counts too."""
+    member_ids = {membership.member_id for membership in tx.memberships.of_group(group_id)}
+    return member_ids | tx.seats.list_people(group_id) if tx.groups.get(group_id).is_private else member_ids
 
 
 def find_lead(tx: Transaction, group: Group) -> Member | None:
-    """Returns the lead of a group, otherwise a co-lead, otherwise None."""
+    """Returns the lead of a group, otherwise a co-lead or the chair who acts as lead, otherwise None."""
     member_ids_by_role = {
         m.role: m.member_id for m in tx.memberships.list_officers(group.id) if m.role in LEAD_ROLES
     }
     lead_id = member_ids_by_role.get(Role.LEAD) or member_ids_by_role.get(Role.COLEAD)
+    lead_id = lead_id or next(iter(_list_acting_chair_ids(tx, group.id)), None)
     return tx.people.member(lead_id) if lead_id else None
 
 

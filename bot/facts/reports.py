@@ -20,15 +20,17 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
-from bot.facts.groups import list_postable_groups, list_reporting_groups
+from bot.facts.groups import list_groups_owing_reports, list_postable_groups, list_reporting_groups
 from bot.facts.meetings import find_coming_meeting
 from bot.ports import Transaction
+from bot.ports.viewed_store import in_common_view
 
 MAX_VOTES_SEARCHED = 100
 """How many of a group's latest votes are searched for decisions."""
 DECISIVE_RESULTS = (Result.PASSED, Result.DECIDED, Result.AGREED)
 
 
+@in_common_view
 def list_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
     """Returns the reports for a meeting.
 
@@ -43,7 +45,9 @@ def list_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
 
 
 def list_groups_without_report(tx: Transaction, meeting: Meeting) -> list[Group]:
-    owing_groups = (group for group in list_reporting_groups(tx) if group.state is not GroupState.PROPOSED)
+    owing_groups = (
+        group for group in list_groups_owing_reports(tx) if group.state is not GroupState.PROPOSED
+    )
     return [group for group in owing_groups if not tx.updates.find_report(group.id, meeting.id)]
 
 
@@ -58,8 +62,12 @@ def find_period_start(tx: Transaction, group: Group, meeting: Meeting) -> dateti
     return previous.starts_at if previous else group.founded_at
 
 
+@in_common_view
 def list_attachable_updates(tx: Transaction, group: Group, meeting: Meeting) -> list[Update]:
-    """Returns a group's updates from the previous meeting until this one begins, newest first."""
+    """Returns a group's updates from the previous meeting until this one begins, newest first.
+
+    A private group has none to attach.
+    """
     posted = tx.updates.list_between(group.id, find_period_start(tx, group, meeting), meeting.starts_at)
     return [update for update in posted if update.withdrawn_at is None]
 
@@ -100,6 +108,7 @@ class GroupActivity:
     """The deliverables of its mandate that are overdue."""
 
 
+@in_common_view
 def collect_group_activity(tx: Transaction, group: Group, meeting: Meeting) -> GroupActivity:
     """Returns a group's activity for its report. It no longer changes once the meeting has begun."""
     since = find_period_start(tx, group, meeting)
@@ -209,7 +218,7 @@ def list_groups_awaiting_update_at(
         membership.group_id for membership in memberships if membership.role is Role.REPRESENTATIVE
     }
     led_ids = {membership.group_id for membership in memberships if membership.role in LEAD_ROLES}
-    groups = [group for group in list_reporting_groups(tx) if group.id in represented_ids - led_ids]
+    groups = [group for group in list_groups_owing_reports(tx) if group.id in represented_ids - led_ids]
     return [group for group in groups if _lacked_update(tx, group, member, meeting, at)]
 
 

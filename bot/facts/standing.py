@@ -173,6 +173,8 @@ def find_standing(tx: Transaction, engagement: Engagement) -> Standing:
 
 def list_inactive_organisations(tx: Transaction, group_id: int) -> dict[int, Engagement]:
     """Returns the engagements of the organisations that are inactive in a group, and so cannot vote there."""
+    if tx.groups.get(group_id).is_private:
+        return {}
     # Becoming inactive is stored as a step, so without such a step the acts need not be read.
     if not any(step.standing is Standing.INACTIVE for step in tx.standings.steps(group_id)):
         return {}

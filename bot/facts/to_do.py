@@ -14,7 +14,7 @@ from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import MAX_OPEN_VOTES, Unit, Vote, VoteState
-from bot.facts.groups import list_reporting_groups
+from bot.facts.groups import list_groups_owing_reports, list_lead_ids, list_member_ids
 from bot.facts.meetings import find_own_answer, have_reminders_begun
 from bot.facts.votes import find_own_ballot, is_unit_recused
 from bot.ports import Transaction
@@ -69,7 +69,7 @@ def find_open_duties(tx: Transaction, member: Member) -> OpenDuties:
     must_sign_up = meeting and is_sign_up_due and not find_own_answer(tx, meeting, member)
     groups_without_report = [
         group
-        for group in list_reporting_groups(tx)
+        for group in list_groups_owing_reports(tx)
         if meeting and group.id in led_group_ids and not tx.updates.find_report(group.id, meeting.id)
     ]
     return OpenDuties(
@@ -81,11 +81,25 @@ def find_open_duties(tx: Transaction, member: Member) -> OpenDuties:
 
 
 def has_owner(tx: Transaction, action: ActionPoint) -> bool:
-    """Whether an action item's assignee still works for the same organisation.
+    """Whether an action item's assignee can still read it, and still works for the same organisation.
 
     That is the organisation that they had when the item was assigned.
     """
-    return action.organisation_id in (None, tx.people.member(action.member_id).organisation_id)
+    group_id = action.group_id
+    if group_id and group_id in tx.groups.list_private_ids():
+        can_read = action.member_id in list_member_ids(tx, group_id)
+    else:
+        can_read = True
+    return can_read and action.organisation_id in (None, tx.people.member(action.member_id).organisation_id)
+
+
+def list_ownerless_private_actions(tx: Transaction, lead: Member) -> list[ActionPoint]:
+    """Returns the action items without an owner in the private groups that a member leads."""
+    led_ids = {
+        group_id for group_id in tx.groups.list_private_ids() if lead.id in list_lead_ids(tx, group_id)
+    }
+    actions = tx.actions.list_open() if led_ids else ()
+    return [action for action in actions if action.group_id in led_ids and not has_owner(tx, action)]
 
 
 def list_own_actions(tx: Transaction, member: Member) -> list[ActionPoint]:

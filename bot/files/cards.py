@@ -85,7 +85,8 @@ def _render_file(file: StoredFile, l10n: Localizer, url: str) -> Text | None:
         case FileState.KEPT | FileState.WAITING:
             size = [f" · {format_file_size(file.size, l10n)}"] if file.size else []
             link = Link(name, f"{url}{file.path}")
-            picture = Picture(f"{url}{file.picture_path}", link) if file.is_picture else None
+            open_url = "" if file.is_private else f"{url}{file.picture_path}"
+            picture = Picture(open_url, link) if file.is_picture else None
             return Text((FILE_LINE_PREFIX, link, *size), l10n.language, picture=picture)
         case FileState.NOT_KEPT if file.link:
             return l10n.paragraph(

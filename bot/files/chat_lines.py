@@ -23,9 +23,10 @@ def find_file_link(element: Element) -> Link | None:
 
 
 def keep_first_picture(body: tuple[Element, ...]) -> tuple[Element, ...]:
-    """Returns the body with every picture but the first reduced to its line of text."""
-    pictures = [(index, part) for index, part in enumerate(body) if isinstance(part, Text) and part.picture]
-    replacements = {index: replace(part, picture=None) for index, part in pictures[1:]}
+    """Returns the body with every picture but the first that has a URL reduced to its line of text."""
+    pictures = {index: part for index, part in enumerate(body) if isinstance(part, Text) and part.picture}
+    first = next((index for index, part in pictures.items() if part.picture and part.picture.url), None)
+    replacements = {index: replace(part, picture=None) for index, part in pictures.items() if index != first}
     if not replacements:
         return body
     return tuple(replacements.get(index, part) for index, part in enumerate(body))

@@ -19,12 +19,13 @@ from datetime import timedelta
 
 from bot.domain.groups.calls import EARLY_JOIN_WINDOW, START_NOTICE_WINDOW, Call
 from bot.domain.groups.groups import ENDED_STATES
+from bot.domain.groups.updates import CallPart
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import is_within_hours
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.calls import is_for_everybody
 from bot.facts.groups import list_lead_ids
-from bot.groups.cards import call_titles
+from bot.groups.cards import call_papers, call_titles
 from bot.groups.cards import calls as cards
 from bot.groups.cards.call_notifications import CallChanged, CallPlanned, CallSeriesChanged
 from bot.groups.cards.call_titles import format_call_title
@@ -113,7 +114,12 @@ class CallReminder(cards.CallNotification, Reminder):
 
 
 def _render_reminder(ctx: RenderContext, call: Call) -> Card:
-    card = cards.render_call(ctx.tx, call, ctx.l10n, reader=ctx.reader)
+    agenda = call_papers.quote_agenda(ctx.tx, call, ctx.l10n)
+    card = cards.render_call(ctx.tx, call, ctx.l10n, *agenda, reader=ctx.reader)
+    if agenda:
+        card = replace(
+            card, body=(*card.body, Actions((call_papers.call_details_button(call.id, ctx.l10n),)))
+        )
     was_live_when_sent = call.starts_at - EARLY_JOIN_WINDOW <= ctx.sent_at
     wording = call_titles.LIVE_TITLE if was_live_when_sent else call_titles.REMINDER_TITLE
     return replace(card, title=format_call_title(ctx.tx, call, wording, ctx.l10n))
@@ -141,7 +147,7 @@ class CallBegins(cards.CallNotification):
 
 
 class CallFollowUp(cards.CallNotification, Reminder):
-    """Asks the leads for a short update about a call and offers to schedule the next, until both are done."""
+    """Asks the leads for the notes of a call and offers to schedule the next, until both are done."""
 
     name = "call-over"
     audience = Audience(if_away=IfAway.SKIP)
@@ -158,19 +164,14 @@ class CallFollowUp(cards.CallNotification, Reminder):
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
-        """Yields the leads, unless one has posted an update since the call began and a next call exists."""
+        """Yields the leads, unless the outcome of the call is posted and a next call exists."""
         tx = ctx.tx
         call = tx.calls.get(ctx.deadline.subject_id)
         if call is None:
             return
-        leads = list_lead_ids(tx, call.group_id)
-        updates = tx.updates.list_since(call.starts_at, [call.group_id])
-        # A publication is the automatic update that announces an output.
-        authors = {update.member_id for update in updates if not update.is_publication}
-        has_lead_posted = not leads.isdisjoint(authors)
-        if has_lead_posted and tx.calls.get_next(call.group_id):
+        if _has_outcome(tx, call) and tx.calls.get_next(call.group_id):
             return
-        for lead in sorted(leads):
+        for lead in sorted(list_lead_ids(tx, call.group_id)):
             yield Recipient(tx.people.member(lead))
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -185,8 +186,7 @@ class CallFollowUp(cards.CallNotification, Reminder):
         if reader.id not in leads or group.state in ENDED_STATES:
             return None
         can_repeat = tx.calls.get_next(group.id) is None and call.suggested_next_at > tx.now
-        # Nothing is left to ask if there is no next call to suggest and a lead has posted an update.
-        if not can_repeat and leads.intersection(tx.updates.list_author_ids(group.id, call.starts_at)):
+        if not can_repeat and _has_outcome(tx, call):
             return None
         question = _render_outcome_question(ctx, call)
         suggestion = None
@@ -198,12 +198,12 @@ class CallFollowUp(cards.CallNotification, Reminder):
             question.title,
             *question.body,
             suggestion,
-            l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY, form=True),
+            l10n.button("Add notes", call_papers.NOTES_COMMAND, str(call.id), style=Style.PRIMARY, form=True),
             repeat_button,
-            l10n.button("Assign action item", "action", form=True),
+            l10n.button("Assign action item", call_papers.ACTION_COMMAND, str(call.id), form=True),
         )
-        # A typed answer is previewed as an update for the group.
-        answer = TextAnswer("preview-update", field="text", args=(("group", group.slug),))
+        # A typed answer is previewed as the call's notes.
+        answer = TextAnswer(call_papers.NOTES_COMMAND, field="text", args=(("call", str(call.id)),))
         return replace(card, asks=Asks(text=answer))
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -213,6 +213,28 @@ class CallFollowUp(cards.CallNotification, Reminder):
         return mark_outdated(
             _render_outcome_question(ctx, call), ctx.l10n.say("You no longer need to reply.")
         )
+
+
+def find_call_awaiting_notes(tx: Transaction, member: Member) -> Call | None:
+    """Returns the call about whose outcome a lead was asked last, if that is recent and it has no notes."""
+    for prompt, _ in tx.messages.list_sent_to(member.id, limit=1, kinds=[CallFollowUp.name]):
+        call = tx.calls.get(prompt.subject_id)
+        is_due = call and tx.now < prompt.deadline and member.id in list_lead_ids(tx, call.group_id)
+        if is_due and not tx.updates.find_of_call(prompt.subject_id, CallPart.NOTES):
+            return call
+    return None
+
+
+def _has_outcome(tx: Transaction, call: Call) -> bool:
+    """Whether the call has notes, or a lead has written another update since it began."""
+    if tx.updates.find_of_call(call.id, CallPart.NOTES):
+        return True
+    leads = list_lead_ids(tx, call.group_id)
+    return any(
+        # A publication is the automatic update that announces an output.
+        update.member_id in leads and not (update.is_publication or update.call_id)
+        for update in tx.updates.list_since(call.starts_at, [call.group_id])
+    )
 
 
 def _render_outcome_question(ctx: RenderContext, call: Call) -> Card:

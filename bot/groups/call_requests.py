@@ -28,6 +28,7 @@ from bot.groups.call_times import prepare_call_inputs
 from bot.groups.cards import call_titles
 from bot.groups.cards import calls as cards
 from bot.groups.cards.call_notifications import build_call_facts, describe_changes
+from bot.groups.cards.call_papers import list_paper_buttons
 from bot.groups.cards.call_series import render_pattern
 from bot.groups.cards.call_titles import format_call_title
 from bot.groups.later_calls import find_call_by_reference, format_call_reference, list_later_calls
@@ -228,12 +229,13 @@ def render_scheduled_call(
 
 
 def list_call_edit_buttons(ctx: Context, call: Call) -> list[Button]:
-    """Returns the buttons that edit or cancel a call, if the sender may run its group."""
+    """Returns the buttons that edit or cancel a call or add its agenda, if the sender may run its group."""
     if not ctx.may_run_group(call.group_id):
         return []
     return [
         ctx.button("Edit call", "move call", str(call.id), form=True),
         ctx.button("Cancel call", "cancel call", str(call.id)),
+        *list_paper_buttons(ctx.tx, call, ctx.member, ctx.l10n),
     ]
 
 

@@ -106,9 +106,10 @@ class ChannelRequested(ChannelNotification):
     def find_asker(self, tx: Transaction, deadline: datetime) -> Member | None:
         """Returns the member who made the request, or None if the request is no longer open.
 
-        That is so if it has expired, if it was approved and the link then removed, or if the member has left.
+        That is so if it has expired, if it was approved and the link then removed, if the member has left,
+        or if the group has become private.
         """
-        if self._was_revoked(tx, deadline):
+        if tx.groups.get(self.group_id).is_private or self._was_revoked(tx, deadline):
             return None
         try:
             account = tx.accounts.get_by_id(self.request.account_id)

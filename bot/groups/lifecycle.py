@@ -25,8 +25,10 @@ from bot.groups.standing import settle_standings, warn_organisations
 from bot.groups.unrepresented import remove_unrepresented
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
+from bot.ports.viewed_store import sees_everything
 
 
+@sees_everything
 def change_group_state(
     tx: Transaction, group_id: int, step: GroupStep, notice: GroupNotice | None = None
 ) -> None:
@@ -59,6 +61,11 @@ def send_group_notice(tx: Transaction, notice: GroupNotice, members: Iterable[in
     notice.send(tx, filter(None, members), key=key, deadline=tx.now + MAX_NOTICE_DELAY)
 
 
+@sees_everything
+def has_live_vote(tx: Transaction, group_id: int) -> bool:
+    return bool(tx.votes.list_live_in_group(group_id))
+
+
 def end_group_if_ready(tx: Transaction, group_id: int) -> None:
     """Ends a closing or completing group if it has no open vote left.
 
@@ -66,7 +73,7 @@ def end_group_if_ready(tx: Transaction, group_id: int) -> None:
     """
     group = tx.groups.lock(group_id)
     final_state = FINAL_STATE_AFTER.get(group.state)
-    if final_state and not tx.votes.list_live_in_group(group_id):
+    if final_state and not has_live_vote(tx, group_id):
         change_group_state(tx, group_id, GroupStep(final_state, tx.now))
 
 

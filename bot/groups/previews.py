@@ -5,18 +5,21 @@ yet confirmed for an organisation, the draft is kept until they are. If the text
 (“Any news?”), further messages extend the draft.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from bot.commands.access import build_unconfirmed_refusal, choose_organisation_button
 from bot.commands.context import Context
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import MAX_GROUP_NAME_WORDS, Group, find_group
 from bot.domain.groups.updates import UpdateContent, UpdateDraft, check_objective
 from bot.domain.policy import Action
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH, check_text
 from bot.facts.groups import find_objectives
 from bot.files.attaching import build_file_id_args, list_offered_ids
+from bot.groups.call_reminders import find_call_awaiting_notes
 from bot.groups.cards import update_previews
+from bot.groups.cards.call_papers import NOTES_COMMAND
 from bot.groups.cards.lookalikes import ask_lookalike
 from bot.groups.destinations import (
     find_usual_group,
@@ -25,6 +28,7 @@ from bot.groups.destinations import (
     list_sender_groups,
     must_join,
 )
+from bot.groups.publishing import find_origin
 from bot.groups.unposted import (
     OTHER_USES_FIELD,
     continue_answer,
@@ -34,6 +38,9 @@ from bot.groups.unposted import (
 from bot.reading.group_names import list_named_groups
 from bot.requests import Args, Reply
 from bot.views import Asks, Button, Card, Style, Text, TextAnswer
+
+DRAFT_FIELD = "draft"
+"""The hidden field of a form or button with the id of the draft whose text it is about."""
 
 
 def choose_group(ctx: Context, text: str) -> Group | None:
@@ -71,7 +78,7 @@ def preview_text(ctx: Context, content: UpdateContent) -> Reply:
 
 def _save_draft(ctx: Context, content: UpdateContent) -> UpdateDraft:
     checked = replace(content, text=check_text(content.text))
-    return ctx.tx.update_drafts.add(ctx.member.id, checked, origin=ctx.request.origin or None)
+    return ctx.tx.update_drafts.add(ctx.member.id, checked, find_origin(ctx))
 
 
 def _preview_answer(
@@ -174,12 +181,27 @@ def _render_draft(
         extras.append(
             ctx.muted("A copy will be posted. Editing the original message will not change the copy.")
         )
-    extras += extra_buttons
+    extras += (*extra_buttons, _notes_button(ctx, draft, groups))
     if has_other_groups:
         extras.append(ctx.button("Choose another group", "post-update", str(draft.id)))
     # The sender is either in all of the `groups` or in none, so the first one decides.
     is_joining = must_join(ctx, groups[0])
     return update_previews.render_preview(draft, groups, ctx.l10n, *extras, is_joining=is_joining)
+
+
+def _notes_button(ctx: Context, draft: UpdateDraft, groups: Sequence[Group]) -> Button | None:
+    """Offers to use the text as the notes of a call, if the sender has been asked for them."""
+    call = find_call_awaiting_notes(ctx.tx, ctx.member)
+    if call is None or call.group_id not in {group.id for group in groups}:
+        return None
+    values = {"call": str(call.id), DRAFT_FIELD: str(draft.id), OPEN_FORM_FIELD: "yes"}
+    return ctx.button(
+        "Use as notes of the {group} call",
+        NOTES_COMMAND,
+        *Args.from_names(values).to_button(),
+        form=True,
+        group=ctx.tx.groups.get(call.group_id),
+    )
 
 
 def _render_reader_count(ctx: Context, group: Group) -> Text | None:

@@ -9,7 +9,7 @@ from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
-from bot.domain.groups.updates import Update, UpdateContent
+from bot.domain.groups.updates import Update, UpdateContent, UpdateOrigin
 from bot.domain.keys import Key, join_key
 from bot.domain.markdown_writing import escape_plain_text
 from bot.facts.channels import show_in_channels
@@ -24,11 +24,17 @@ from bot.groups.report_drafts import has_copying_draft, list_copying_reports
 from bot.ports import Transaction
 
 
-def post_update(ctx: Context, group: Group, content: UpdateContent, origin: str | None = None) -> Update:
-    """Posts an update and returns it. If the sender has just posted the same, it returns that one.
+def find_origin(ctx: Context) -> UpdateOrigin | None:
+    """Returns the chat message that the request's text comes from, if any."""
+    request = ctx.request
+    # A request has an `author` if the message was chosen with *Post as update* in its menu.
+    return UpdateOrigin(request.origin, is_copy=request.author is not None) if request.origin else None
 
-    `origin` identifies the chat message in which the text was typed.
-    """
+
+def post_update(
+    ctx: Context, group: Group, content: UpdateContent, origin: UpdateOrigin | None = None
+) -> Update:
+    """Posts an update and returns it. If the sender has just posted the same, it returns that one."""
     latest = ctx.tx.updates.find_latest(group.id)
     if latest and _is_duplicate(ctx, content, latest):
         return latest
@@ -52,7 +58,9 @@ def _has_same_content(update: Update, content: UpdateContent) -> bool:
     return (update.markdown, update.objective) == (content.text, content.objective)
 
 
-def add_update(ctx: Context, group: Group, content: UpdateContent, origin: str | None = None) -> Update:
+def add_update(
+    ctx: Context, group: Group, content: UpdateContent, origin: UpdateOrigin | None = None
+) -> Update:
     """Stores and logs an update with its files, but does not show it in any channel."""
     meeting = ctx.tx.meetings.current_or_next()
     meeting_id = meeting.id if meeting else None

@@ -25,7 +25,7 @@ REPLY_MERGE_WINDOW = timedelta(minutes=10)
 def build_reply_target(ctx: Context) -> Target:
     """Returns the `Target` against which the permission to reply is checked.
 
-    Every member may reply, even from outside the group, so the target always lists the sender among its
+    Every member may reply, even from outside an open group, so the target always lists the sender among its
     `voters`.
     """
     return Target(voters=frozenset({ctx.member.id}))

@@ -19,6 +19,7 @@ from bot.facts.groups import find_lead, list_acting_roles, list_focal_point_ids
 from bot.facts.meetings import find_coming_meeting, have_reminders_begun
 from bot.facts.reports import list_groups_without_report
 from bot.files.attaching import attach_files, list_offered_ids
+from bot.groups.cards.privacy import render_common_note
 from bot.groups.cards.report_messages import ReportReminder, TroubleReported
 from bot.groups.cards.reports import render_report_content, render_saved_report
 from bot.groups.publishing import announce_update
@@ -101,6 +102,7 @@ def _confirm_loss(
         *(part for saved in lost_reports for part in render_saved_report(ctx.tx, saved, ctx.l10n)),
         ctx.l10n.text("After this change:"),
         *render_report_content(content, ctx.l10n),
+        render_common_note(group, ctx.l10n),
         ctx.button("Finish report", "report", group.slug, form=True),
         yes=confirm_label,
         erases=True,
@@ -126,10 +128,13 @@ def send_report(
     if lost_reports := _list_lost_reports(ctx, group, meeting, content, replaceable_unasked):
         _confirm_sending(ctx, group, lost_reports, content)
     # This question is asked only if the command was guessed or would notify many people. The writes below
-    # are then rolled back.
-    ctx.propose(
+    # are then rolled back. In a private group, a typed report always gets it, because all members read it.
+    is_unwarned = group.is_private and not ctx.request.args.fields and not content.is_nothing_to_report
+    ask = ctx.confirm if is_unwarned else ctx.propose
+    ask(
         ctx.l10n.words("Send {group}’s report?", group=group),
         *render_report_content(content, ctx.l10n),
+        render_common_note(group, ctx.l10n),
         yes=ctx.l10n.words("Send report"),
     )
     draft_file_ids = (

@@ -8,7 +8,7 @@ role ends the main role, except that a representative can keep theirs.
 """
 
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import Group, Role, can_be_joined
+from bot.domain.groups.groups import Group, Role, takes_members
 from bot.domain.groups.roles import ROLES_BY_RANK, Roles, replace_main_role
 from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
 from bot.facts.usage import uses_focal_points
@@ -39,8 +39,10 @@ def find_required_right(tx: Transaction, group: Group, role: Role) -> tuple[Acti
     """Returns the right that is needed to assign or end a role in the group.
 
     The advisory group's chair appoints focal points, so for that role the target is the advisory group, if
-    there is one.
+    there is one. Nobody can join a private group, so its leads add and remove ordinary members.
     """
+    if group.is_private and role is Role.REPRESENTATIVE:
+        return Action.RUN_GROUP, Target(group_id=group.id)
     advisory_ids = (other.id for other in tx.groups.all() if other.kind is GroupKind.ADVISORY)
     target_group_id = next(advisory_ids, group.id) if role is Role.FOCAL_POINT else group.id
     return _REQUIRED_ACTIONS[role], Target(group_id=target_group_id)
@@ -51,6 +53,8 @@ def may_choose_role_somewhere(actor: Actor, role: Role | None) -> bool:
 
     None may remove an ordinary member, so it needs the right for that role.
     """
+    if role in (None, Role.REPRESENTATIVE) and actor.leads_in_private:
+        return True
     return can_be_allowed(actor, _REQUIRED_ACTIONS[role or Role.REPRESENTATIVE])
 
 
@@ -76,7 +80,7 @@ def list_role_choices(tx: Transaction, actor: Actor, group: Group, current_roles
         excluded.add(Role.FOCAL_POINT)
     if not current_roles:
         excluded.add(None)  # a person who is not in the group cannot be removed from it
-        if not can_be_joined(group):
+        if not takes_members(group):
             excluded.add(Role.REPRESENTATIVE)
 
     def may_choose(role: Role | None) -> bool:

@@ -16,6 +16,7 @@ from bot.groups.cards.role_changes import GroupRoleChanged
 from bot.groups.cards.roles import GroupHandedOver, OrganisationUnrepresented
 from bot.groups.joining import join_group, require_confirmed, settle_group
 from bot.ports import Transaction
+from bot.privacy.access import record_access_changes
 
 
 def plan_role_change(tx: Transaction, group: Group, person: Member, role: Role | None) -> RoleChange:
@@ -42,6 +43,8 @@ def change_roles(
             role = find_main_role(change.after)
             key = join_key("role", group.id, role or NO_ROLE, tx.now)
             GroupRoleChanged(group.id, role).send(tx, [change.person.id], key=key)
+    if group.is_private:
+        record_access_changes(tx, actor_id)
     # A plain join only makes somebody a representative, and ends no role. It skips `settle_group`, which
     # reads the whole group, because many people may join at the same time.
     if all(change.is_plain_join for change in changes):

@@ -45,6 +45,8 @@ class Appointment:
     participation: Participation
     is_distant: bool = False
     """Whether it is too early for a first invitation."""
+    is_private: bool = False
+    """Whether it is a private group's call, which nobody else can ask for."""
 
     def build_entry(self, member_id: int) -> CalendarEntry:
         """Returns the entry of a member who has not been sent anything about this event."""
@@ -88,7 +90,8 @@ def _list_calls(tx: Transaction) -> Iterator[Appointment]:
         is_later = call.series_id is not None and call != next_calls[call.series_id]
         is_distant = is_later and call.starts_at > tx.now + SERIES_INVITATION_LEAD_TIME
         places = [call.place] if call.place else []
-        yield Appointment(call, _hash_details(call, call.link, *places), participation, is_distant)
+        digest = _hash_details(call, call.link, *places)
+        yield Appointment(call, digest, participation, is_distant, tx.groups.get(call.group_id).is_private)
 
 
 def _list_sessions(tx: Transaction) -> Iterator[Appointment]:
@@ -194,7 +197,8 @@ def _compare_calendar(
         if uid not in entries_by_uid and appointment.is_distant:
             continue
         entry = entries_by_uid.get(uid) or appointment.build_entry(member.id)
-        is_wanted = member.is_in_community and appointment.participation.get(member.id, entry.is_asked)
+        is_asked = entry.is_asked and not appointment.is_private
+        is_wanted = member.is_in_community and appointment.participation.get(member.id, is_asked)
         is_in_calendar = bool(entry.digest)
         if not is_wanted:
             if is_in_calendar:

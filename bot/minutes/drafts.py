@@ -18,6 +18,7 @@ from bot.minutes.replaced_parts import drop_copied_reports, find_replacement
 from bot.minutes.texts import MinutesTexts
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.ports.viewed_store import in_common_view
 from bot.views import Card
 
 
@@ -28,6 +29,7 @@ def read_minutes_texts(
     return MinutesTexts(tx, meeting_id, convert_legacy_corrections(tx, minutes, l10n))
 
 
+@in_common_view
 def draft_content(
     tx: Transaction, meeting: Meeting, minutes: Minutes | None, localizers: Iterable[Localizer]
 ) -> Content:

@@ -24,6 +24,7 @@ from bot.minutes.replaced_parts import PARTS_WITH_REPORTS, drop_copied_reports
 from bot.minutes.texts import MinutesTexts, TextKind
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.ports.viewed_store import sees_everything
 from bot.views import Card, Element, Fields, Language, Person, Prose, Style, Text
 
 
@@ -59,6 +60,7 @@ def _drop_updates_part(content: Content) -> Content:
     )
 
 
+@sees_everything
 def _drop_private_reports(tx: Transaction, meeting_id: int, content: Content, l10n: Localizer) -> Content:
     """Removes the updates and the reports that are not public, from the parts and from their corrections."""
     texts = MinutesTexts(tx, meeting_id)

@@ -19,6 +19,7 @@ from bot.domain.policy import Action
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.facts.addresses import reads_in_chat
 from bot.facts.channels import list_members_outside_channels
+from bot.facts.groups import list_member_ids
 from bot.notifications.options import IfAway, Timing
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -256,4 +257,4 @@ def list_group_member_ids(tx: Transaction, group_id: int) -> set[int]:
     """Returns the ids of a group's members. Everybody belongs to the group of the global meeting."""
     if group_id == tx.groups.plenary.id:
         return list_community_member_ids(tx)
-    return {membership.member_id for membership in tx.memberships.of_group(group_id)}
+    return list_member_ids(tx, group_id)

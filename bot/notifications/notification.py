@@ -139,6 +139,13 @@ class Notification:
         """
         return None
 
+    def is_subject_hidden(self, tx: Transaction) -> bool:
+        """Whether it is about something in a private group that the viewer cannot read.
+
+        Only a kind with `Redraw.BUTTONS_ONLY` has to say so, because the others are rendered again.
+        """
+        return False
+
     def name_topic(self, ctx: RenderContext) -> str:
         """Returns `topic` in the reader's language. Override it to name the subject too."""
         return ctx.l10n.words(self.topic)

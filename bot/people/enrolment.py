@@ -126,5 +126,6 @@ def _convert_groups_to_join_requests(tx: Transaction, member: Member) -> None:
     memberships = tx.memberships.of_member(member.id)
     offices_last = sorted(memberships, key=lambda membership: membership.role in OFFICE_ROLES)
     for membership in offices_last:
-        tx.join_wishes.add(member.id, membership.group_id, membership.role)
+        if not tx.groups.get(membership.group_id).is_private:
+            tx.join_wishes.add(member.id, membership.group_id, membership.role)
         tx.memberships.leave(membership.group_id, member.id)

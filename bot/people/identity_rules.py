@@ -63,6 +63,8 @@ from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.people import NotIntroduced
 from bot.ports.timers import TimerKind
+from bot.ports.viewed_store import sees_everything
+from bot.privacy.access import list_private_group_ids, record_linked_account
 from bot.votes.merged_voters import lock_places
 
 CHECK_INTERVAL = timedelta(hours=1)
@@ -469,6 +471,7 @@ def _wait_for_votes(tx: Transaction, parts: Sequence[AccountChange], one: Member
     return True
 
 
+@sees_everything
 def _apply_merge(tx: Transaction, parts: Sequence[AccountChange], account: Identity | None) -> None:
     for part in parts:
         if part.state is ChangeState.UNANSWERED:
@@ -517,6 +520,7 @@ def _limit_accounts(tx: Transaction, member_id: int, votes: Sequence[Vote]) -> N
         tx.account_changes.limit_accounts(member_id, vote.id, account_ids)
 
 
+@sees_everything
 def _list_open_votes(tx: Transaction, *, only_secret: bool = False) -> list[Vote]:
     votes = tx.votes.list_in_state(states=LIVE_STATES)
     return [vote for vote in votes if not (only_secret and vote.rule.secrecy is Secrecy.OPEN)]
@@ -659,6 +663,8 @@ def verify_address(tx: Transaction, member: Member, *, is_signed_in: bool) -> No
         tx, member.id
     ):  # their old accounts are closed
         _use_invitation(tx, member)
+    if is_new and not is_signed_in:
+        record_linked_account(tx, member.id, list_private_group_ids(tx, member.id))
     tx.mailboxes.confirm(member.id, member.mail)
 
 

@@ -14,6 +14,7 @@ from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.refusal import Refusal, phrase
 from bot.elections.cards.seats import SeatVacated
 from bot.elections.stages import withdraw_from_elections
+from bot.facts.groups import list_lead_ids
 from bot.facts.organisations import list_people_of
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_own_actions
@@ -23,6 +24,8 @@ from bot.people.cards.leaving import ActionOwnerLeft, PersonLeft
 from bot.people.claims import end_claim
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
+from bot.ports.viewed_store import sees_everything
+from bot.privacy.access import record_access_changes
 from bot.views import Button
 
 
@@ -53,6 +56,7 @@ def _build_last_secretary_refusal() -> Refusal:
     return refusal.offer("Appoint secretary", "office", "as", "secretary")
 
 
+@sees_everything
 def leave_organisation(
     tx: Transaction, person: Member, organisation: Organisation, localizers: Localizers, actor_id: int | None
 ) -> None:
@@ -77,6 +81,7 @@ def leave_organisation(
         leave_group(tx, group, person.id)
     # `vacate` returns the seats as they were before, including those where the person was only the alternate.
     former_seats = tx.seats.vacate(person.id)
+    record_access_changes(tx, actor_id)
     vacated_seats = [seat for seat in former_seats if seat.holder_id == person.id]
     # These are the offices of chair and secretary. They are not removed if no secretary would be left.
     were_offices_removed = tx.people.remove_roles(person.id)
@@ -90,7 +95,9 @@ def leave_organisation(
     key = join_key("left", person.id, organisation.id, tx.now)
     PersonLeft(person.id, organisation.id).send(tx, readers - {actor_id}, key=key)
     for action in action_items:
-        ActionOwnerLeft(action.id).send(tx, secretaries, key=join_key(key, Key.ACTION.of(action.id)))
+        private_id = action.group_id if action.group_id in tx.groups.list_private_ids() else None
+        action_readers = list_lead_ids(tx, private_id) if private_id else secretaries
+        ActionOwnerLeft(action.id).send(tx, action_readers, key=join_key(key, Key.ACTION.of(action.id)))
     for seat in vacated_seats:
         SeatVacated(seat.id).send(tx, secretaries, key=join_key(key, seat.slug))
     tx.log.append("left-organisation", Key.MEMBER.of(person.id), {"organisation": organisation.id}, actor_id)

@@ -498,6 +498,8 @@ def _find_joining_obstacle(group: Group, name: str, role: Role) -> Phrase | None
     """Returns why nobody can get this role in the group, or None if they can."""
     if group.state not in ACTIVE_STATES:
         return phrase("{word} is not active", word=quote_text(name))
+    if group.is_private:
+        return phrase("{word} is a private group, to which a list adds nobody", word=quote_text(name))
     if role is Role.REPRESENTATIVE and group.kind not in JOINABLE_KINDS:
         return phrase("{word} is not open for people to join", word=quote_text(name))
     return None

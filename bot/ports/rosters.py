@@ -36,6 +36,11 @@ class ChannelAccess:
     """The name as people write it, such as “#general”."""
     is_private: bool = False
     """Whether the platform says that only invited people can read it."""
+    is_surely_private: bool = False
+    """Whether that settles who can read it, which it does only in Slack.
+
+    Even there, a channel that is shared with another company can be public on their side.
+    """
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,19 +2,38 @@
 
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass
+from functools import wraps
+from typing import Concatenate
 
 from bot.ports import Store, Transaction
-from bot.ports.viewers import Viewer
+from bot.ports.viewers import COMMON, EVERYTHING, Viewer
 
 
 def viewed_by[T](viewer: Viewer, work: Callable[[Transaction], T]) -> Callable[[Transaction], T]:
     """Returns `work` with its viewer."""
+    return _fix_viewer(viewer, work)
 
-    def work_with_viewer(tx: Transaction) -> T:
+
+type _Work[**P, T] = Callable[Concatenate[Transaction, P], T]
+
+
+def _fix_viewer[**P, T](viewer: Viewer, work: _Work[P, T]) -> _Work[P, T]:
+    @wraps(work)
+    def work_with_viewer(tx: Transaction, /, *args: P.args, **kwargs: P.kwargs) -> T:
         with tx.viewed_by(viewer):
-            return work(tx)
+            return work(tx, *args, **kwargs)
 
     return work_with_viewer
+
+
+def in_common_view[**P, T](work: _Work[P, T]) -> _Work[P, T]:
+    """Decorates a function whose result is for all members. It must not be a generator."""
+    return _fix_viewer(COMMON, work)
+
+
+def sees_everything[**P, T](work: _Work[P, T]) -> _Work[P, T]:
+    """Decorates a function that must miss nothing, and shows no text. It must not be a generator."""
+    return _fix_viewer(EVERYTHING, work)
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,7 +18,10 @@ class MemberViewer:
 
 @dataclass(frozen=True, slots=True)
 class ChannelViewer:
-    """Sees the common content, and that of the group to which the channel is linked."""
+    """Sees the common content, and that of the group to which the channel is linked.
+
+    A member's private chat with Plenary sees that member's groups.
+    """
 
     conversation_id: int
 
@@ -34,8 +37,22 @@ COMMON = FixedViewer.COMMON
 EVERYTHING = FixedViewer.EVERYTHING
 
 type Viewer = MemberViewer | ChannelViewer | FixedViewer
-type HiddenGroups = tuple[int, ...]
-"""The sorted ids of the private groups whose content a viewer does not see."""
+
+
+@dataclass(frozen=True, slots=True)
+class Hidden:
+    """What a viewer does not see. It is false if they see everything."""
+
+    group_ids: tuple[int, ...] = ()
+    """The sorted ids of the private groups whose content is hidden."""
+    except_vote_ids: tuple[int, ...] = ()
+    """The open votes of these groups that the viewer still reads, because they are on the voter list."""
+
+    def __bool__(self) -> bool:
+        return bool(self.group_ids)
+
+
+NOTHING_HIDDEN = Hidden()
 
 
 class NoViewer(RuntimeError):

@@ -84,6 +84,8 @@ from bot.people.cards.workspaces import (
     WorkspaceWaiting,
 )
 from bot.people.new_rules import CommunityRulesChanged, SettingsOverruled
+from bot.privacy.access import AccessGranted
+from bot.privacy.channels import ChannelHasOutsiders, ChannelUnlinked, PrivacyAsked
 from bot.prompts.weekly_news import WeeklyDigest
 from bot.votes.cards.consensus_notices import ConsensusCallOpened, ObjectionRaised, ObjectionWithdrawn
 from bot.votes.cards.entered_ballots import BallotEntered
@@ -144,6 +146,7 @@ REMINDER_KINDS: tuple[type[Reminder], ...] = (
 
 MESSAGE_KINDS: tuple[type[Notification], ...] = (
     AbsenceChanged,
+    AccessGranted,
     AccountClosed,
     AccountDetached,
     ChangeAsked,
@@ -173,7 +176,9 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     CandidateOutcome,
     ChallengeDecided,
     ChannelAllowed,
+    ChannelHasOutsiders,
     ChannelRequested,
+    ChannelUnlinked,
     ClaimConfirmed,
     ClaimMade,
     ClaimRefused,
@@ -226,6 +231,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     PollCorrected,
     PollOpened,
     PollReminder,
+    PrivacyAsked,
     PublishMinutesNotice,
     RemarkCut,
     RemarkFileNotShared,

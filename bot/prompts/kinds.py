@@ -11,6 +11,7 @@ from datetime import datetime
 from functools import partial
 
 from bot.commands.access import has_right
+from bot.domain.expecting import MissingValue
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.account_changes import ANSWER_PERIOD
 from bot.domain.people.delegations import Rank
@@ -19,7 +20,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.elections.cards.notices import CandidateNominated, SeatOffered
 from bot.facts.meetings import have_reminders_begun, list_delegates
 from bot.facts.page_parts import render_or_default
-from bot.facts.to_do import find_open_duties
+from bot.facts.to_do import find_open_duties, list_ownerless_private_actions
 from bot.groups.cards.news_requests import UpdateRequested
 from bot.groups.cards.news_schedules import ScheduledUpdateRequest
 from bot.groups.cards.report_messages import ReportReminder
@@ -31,9 +32,11 @@ from bot.notifications.options import Position, Timing, ToDo
 from bot.notifications.reminder import Reminder
 from bot.people.cards.account_changes import ChangeAsked
 from bot.people.cards.claims import ClaimMade
+from bot.people.cards.leaving import ActionOwnerLeft
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.viewers import MemberViewer
+from bot.privacy.channels import list_privacy_tasks
 from bot.prompts.all_kinds import MESSAGE_KINDS, REMINDER_KINDS
 from bot.prompts.cards.reminders import merge_cards
 from bot.views import Card
@@ -109,17 +112,30 @@ def render_prompt(
         return None
     ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url, can_send_email=can_send_email)
     with tx.viewed_by(MemberViewer(member.id)):
-        return _render_unless_gone(partial(load_notification(prompt).render, ctx))
+        return _render_unless_gone(tx, partial(load_notification(prompt).render, ctx))
 
 
-def _render_unless_gone(render: Callable[[], Card | None]) -> Card | None:
-    """Calls `render`, but returns None if the subject no longer exists, such as a member who was merged."""
+def _render_unless_gone[T](tx: Transaction, render: Callable[[], T]) -> T | None:
+    """Calls `render`, but returns None if the subject no longer exists, such as a member who was merged.
+
+    For a reader outside a private group, everything in it has ceased to exist.
+    """
     try:
         return render()
+    except MissingValue:
+        if not tx.find_hidden_groups():
+            raise
+        return None
     except LookupError as error:
         if type(error) is not LookupError:  # an IndexError or KeyError is a bug
             raise
         return None
+
+
+def may_keep_text(tx: Transaction, prompt: Prompt, member: Member) -> bool:
+    """Whether a message that keeps the text with which it was sent may still show that to its reader."""
+    with tx.viewed_by(MemberViewer(member.id)):
+        return may_read(tx, prompt, member) and not load_notification(prompt).is_subject_hidden(tx)
 
 
 def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> str:
@@ -132,7 +148,8 @@ def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer)
         return fallback
     ctx = RenderContext.from_prompt(tx, prompt, member, l10n)
     with tx.viewed_by(MemberViewer(member.id)):
-        return render_or_default(lambda: load_notification(prompt).name_topic(ctx), fallback)
+        name = partial(_render_unless_gone, tx, lambda: load_notification(prompt).name_topic(ctx))
+        return render_or_default(name, fallback) or fallback
 
 
 def render_expired_prompt(
@@ -142,7 +159,7 @@ def render_expired_prompt(
     if not may_read(tx, prompt, member):
         return None
     ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url)
-    render = partial(_render_unless_gone, lambda: load_notification(prompt).render_expired(ctx))
+    render = partial(_render_unless_gone, tx, lambda: load_notification(prompt).render_expired(ctx))
     with tx.viewed_by(MemberViewer(member.id)):
         return render_or_default(render, fallback=None)
 
@@ -287,11 +304,19 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
         yield _build_prompt(kind, candidate.id, tx.now, member)
     for claim in duties.claims:  # newcomers who say that they work for the member's organisation
         yield _build_prompt(ClaimMade, claim.id, tx.now, member)
+    yield from _list_privacy_prompts(tx, member)
     for change in tx.account_changes.of_member(member.id):
         if change.is_open:
             yield _build_prompt(
                 ChangeAsked, change.id, change.due_at or change.made_at + ANSWER_PERIOD, member
             )
+
+
+def _list_privacy_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
+    for action in list_ownerless_private_actions(tx, member):
+        yield _build_prompt(ActionOwnerLeft, action.id, action.due_at, member)
+    for task in list_privacy_tasks(tx, member):
+        yield task.to_prompt("", member.id, due_at=tx.now, deadline=tx.now)
 
 
 def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:

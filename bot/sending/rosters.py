@@ -31,6 +31,7 @@ from bot.ports.rosters import (
     RosterLease,
     RosterReader,
 )
+from bot.privacy.channels import check_linked_channel
 from bot.requests import NO_PROFILE, Hints
 from bot.sending.buckets import TokenBucket
 from bot.sending.rate_limits import find_roster_rate
@@ -199,10 +200,12 @@ def _save_roster(
     was_private = tx.rosters.is_private(lease.conversation_id)
     tx.rosters.save(lease, details, users)
     channel = tx.conversations.get_by_id(lease.conversation_id)
-    # `follows` is the id of the channel's group. If the channel turns out to be private, it gets a warning
-    # that all members can read what it posts to that group.
+    # `follows` is the id of the channel's group. If the channel turns out to be private and the group is
+    # not, it gets a warning that all members can read what it posts to that group.
     if channel and channel.follows is not None and not was_private:
         warn_if_private(tx, channel.id, group_id=channel.follows)
+    if channel:
+        check_linked_channel(tx, channel, is_public=details.is_open)
     if _is_outdated(tx, lease):
         replan_prompts(tx)  # reminders may have waited for this roster, even if it has not changed
     # Profiles are only needed in a club, and only for the channels of an admitted workspace.

@@ -8,6 +8,7 @@ from bot.groups.commands import (
     announcement_corrections,
     announcing,
     call_attendance,
+    call_papers,
     call_series,
     calls,
     channels,
@@ -18,12 +19,14 @@ from bot.groups.commands import (
     mandate_drafts,
     mandates,
     message_files,
+    new_group,
     new_update,
     news_requests,
     news_schedules,
     outputs,
     overview,
     post_as_update,
+    privacy,
     proposals,
     remark_changes,
     replies,
@@ -40,6 +43,7 @@ from bot.groups.commands import (
 )
 from bot.home.commands import (
     calendar_invitations,
+    call_page,
     catch_up,
     community_settings,
     conversation,
@@ -175,9 +179,10 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
         call_series, update_previews, news_schedules, announcing, announcement_corrections,
         channel_people,
-        club_members, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
+        club_members, new_group, groups, privacy, trial,
+        report_form, replies, remark_changes, thread_remarks, update_changes,
         post_as_update, undeletion, message_files,
-        routine,
+        routine, call_papers, call_page,
         agenda_form, item_form,
     )  # fmt: skip
     return Registry((*(module.router for module in modules), groups.people_router), localizers)

@@ -15,6 +15,7 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import LIVE_STATES, Vote
 from bot.facts.votes import lock_vote, read_consensus_call
 from bot.ports import Transaction
+from bot.ports.viewed_store import sees_everything
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +31,7 @@ class Places:
         return (*self.of_survivor, *self.of_duplicate)
 
 
+@sees_everything
 def lock_places(tx: Transaction, duplicate: Member, survivor: Member) -> list[Places]:
     """Returns the places of both profiles in the live votes. Call it before the profiles are merged.
 

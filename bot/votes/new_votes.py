@@ -22,6 +22,7 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.endorsements import select_offered_profiles
 from bot.facts.groups import list_groups_of
 from bot.facts.hall import find_voting_meeting, is_room_profile
+from bot.facts.privacy import is_hidden
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Form
@@ -83,7 +84,7 @@ def list_vote_offers(tx: Transaction, actor: Actor, requested_slug: str = "") ->
             if is_allowed(actor, rights.DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
             and (has_next_meeting or not profile.needs_meeting or group.slug == requested_slug)
         )
-        if usable_profiles and group.state in ACTIVE_STATES:
+        if usable_profiles and group.state in ACTIVE_STATES and not is_hidden(tx, group):
             offers.append(VoteOffer(group, usable_profiles))
     return offers
 
@@ -102,7 +103,7 @@ def list_pollable_groups(tx: Transaction, actor: Actor) -> list[Group]:
             return is_allowed(actor, Action.DRAFT_PLENARY_MOTION)
         if group.id in own_group_ids:
             return True
-        return is_allowed(actor, Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
+        return not group.is_private and is_allowed(actor, Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
 
     return [group for group in tx.groups.all() if group.state in ACTIVE_STATES and can_ask(group)]
 
@@ -173,7 +174,7 @@ def _format_group_label(tx: Transaction, offer: VoteOffer, l10n: Localizer) -> s
     """Returns a group's name with the number of those who could vote now: “Training (9)”."""
     meeting = find_voting_meeting(tx, offer.default_profile)
     voters = list_eligible_units(tx, offer.group.id, meeting.id if meeting else None, offer.default_profile)
-    name = l10n.words("Everybody") if offer.is_for_everybody else offer.group.title_in(l10n.language)
+    name = l10n.words("Everybody") if offer.is_for_everybody else offer.group.label_in(l10n.language)
     return f"{name} ({len(voters)})"
 
 

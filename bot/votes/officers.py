@@ -3,6 +3,8 @@
 A group with elected seats, such as a board, can have a chair's seat. The community's chair is a role of its
 own. A vote's mover is the member who proposed it. `Body` says who votes: the holders of a group's seats, the
 whole community (the plenary), or a group's organisations or people.
+
+Officers outside a private group cannot see its votes, so its leads act too.
 """
 
 from collections.abc import Iterable
@@ -12,6 +14,8 @@ from bot.domain.groups.groups import LEAD_ROLES
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
 from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.groups import list_lead_ids, list_member_ids
+from bot.facts.privacy import find_private_group_id
 from bot.facts.routine import MAX_RESULTS_SEARCHED
 from bot.facts.votes import is_challenged
 from bot.ports import Transaction
@@ -23,14 +27,22 @@ def is_among(member: Member, officers: Iterable[Member]) -> bool:
 
 def list_chairs(tx: Transaction, group_id: int) -> list[Member]:
     """Returns the members who hold a chair's seat in this group."""
-    chair_slugs = {entry.slug for entry in tx.community.seats if entry.chair}
-    chair_seats = (seat for seat in tx.seats.all() if seat.group_id == group_id and seat.slug in chair_slugs)
-    return [tx.people.member(seat.holder_id) for seat in chair_seats if seat.holder_id is not None]
+    return [tx.people.member(member_id) for member_id in tx.seats.list_chair_ids(group_id)]
+
+
+def _limit_to_readers(tx: Transaction, vote: Vote, officers: Iterable[Member]) -> list[Member]:
+    """Returns the officers. For a private group's vote, it returns those who are in it, and its leads."""
+    group_id = find_private_group_id(tx, vote)
+    if group_id is None:
+        return list(officers)
+    member_ids = list_member_ids(tx, group_id)
+    reader_ids = [officer.id for officer in officers if officer.id in member_ids]
+    return list(map(tx.people.member, dict.fromkeys([*reader_ids, *sorted(list_lead_ids(tx, group_id))])))
 
 
 def list_lot_drawers(tx: Transaction, vote: Vote) -> list[Member]:
     """Returns who enters a number for a random draw: the chairs of the vote's group, or of the community."""
-    return list_chairs(tx, vote.group_id) or list(tx.people.list_with_role("chair"))
+    return list_chairs(tx, vote.group_id) or _limit_to_readers(tx, vote, tx.people.list_with_role("chair"))
 
 
 def list_judges(tx: Transaction, vote: Vote) -> list[Member]:
@@ -39,15 +51,20 @@ def list_judges(tx: Transaction, vote: Vote) -> list[Member]:
     The vote's mover never decides.
     """
     group_id = find_judging_body(tx, vote)
-    chairs = list_chairs(tx, group_id) if group_id is not None else tx.people.list_with_role("chair")
+    if group_id is None:
+        chairs = _limit_to_readers(tx, vote, tx.people.list_with_role("chair"))
+    else:
+        chairs = list_chairs(tx, group_id)
     return [member for member in chairs if member.id != vote.mover_id]
 
 
 def find_judging_body(tx: Transaction, vote: Vote) -> int | None:
     """Returns the id of the advisory group that decides on challenges.
 
-    None if no advisory group has a chair other than the vote's mover.
+    None if no advisory group has a chair other than the vote's mover, or if the vote is private.
     """
+    if find_private_group_id(tx, vote):
+        return None
     advisory_ids = (group.id for group in tx.groups.all() if group.kind is GroupKind.ADVISORY)
     for group_id in advisory_ids:
         if any(chair.id != vote.mover_id for chair in list_chairs(tx, group_id)):
@@ -58,6 +75,10 @@ def find_judging_body(tx: Transaction, vote: Vote) -> int | None:
 def list_certifiers(tx: Transaction) -> list[Member]:
     """Returns who certifies results: the secretaries, or the chair if there are none."""
     return list(tx.people.list_with_role("secretary")) or list(tx.people.list_with_role("chair"))
+
+
+def list_certifiers_of(tx: Transaction, vote: Vote) -> list[Member]:
+    return _limit_to_readers(tx, vote, list_certifiers(tx))
 
 
 def list_openers(tx: Transaction, vote: Vote) -> list[Member]:

@@ -13,6 +13,7 @@ from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.refusal import Refusal, command_hint, phrase
 from bot.domain.votes.quick_polls import POLL_SENDING_INTERVAL, QuickPoll
 from bot.facts.groups import list_polled_ids
+from bot.facts.privacy import is_hidden_from_channel
 from bot.notifications.reach import find_reach, render_reach
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
@@ -38,13 +39,22 @@ def post_poll(ctx: Context, poll: QuickPoll, alternative: Button | None = None) 
         _send_poll(ctx, poll, group, alternative)
     schedule_poll_close(ctx, poll)
     channel_ids = [channel.id for channel in channels]
-    for conversation_id in dict.fromkeys((*channel_ids, poll.conversation_id)):
+    if can_show_here(ctx, poll):
+        channel_ids.append(poll.conversation_id)
+    for conversation_id in dict.fromkeys(channel_ids):
         ctx.tx.slots.show(Key.POLL.of(poll.id), conversation_id, urgency=0)  # 0 is the most urgent
     return show_posted_poll(ctx, poll)
 
 
+def can_show_here(ctx: Context, poll: QuickPoll) -> bool:
+    """Whether everybody in the sender's conversation may see the poll, which may be a private group's."""
+    key = ctx.request.conversation
+    return key.personal or not is_hidden_from_channel(ctx.tx, poll.group_id, key)
+
+
 def show_posted_poll(ctx: Context, poll: QuickPoll) -> Reply:
-    return Reply(render_poll(ctx.tx, poll, ctx.l10n), posted=True, created=Key.POLL.of(poll.id))
+    card = render_poll(ctx.tx, poll, ctx.l10n)
+    return Reply(card, posted=can_show_here(ctx, poll), created=Key.POLL.of(poll.id))
 
 
 def schedule_poll_close(ctx: Context, poll: QuickPoll) -> None:

@@ -19,8 +19,11 @@ from bot.domain.policy import Action, Target
 from bot.domain.votes.remarks import ReasonBallot, Remark, RemarkKind, RemarkOrigin
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
+from bot.facts.channels import find_thread_key
 from bot.facts.minutes import find_minutes_of
+from bot.facts.privacy import is_hidden
 from bot.ports import Transaction
+from bot.ports.viewers import ChannelViewer
 from bot.votes.cards.minutes_news import MinutesCommented
 from bot.votes.cards.notices import VoteQuestionUnclear
 from bot.votes.officers import list_certifiers
@@ -80,12 +83,33 @@ def find_replied_to_key(ctx: Context) -> tuple[str, str]:
     Both parts are empty if there is no such message.
     """
     replied_to_message = ctx.request.answers
-    key = ctx.tx.slots.find_key(ctx.request.conversation, replied_to_message) if replied_to_message else ""
+    key = find_thread_key(ctx.tx, ctx.request.conversation, replied_to_message) if replied_to_message else ""
     return split_key(key)
 
 
 def find_discussed_subject(ctx: Context) -> str:
     """Returns the key of the vote or update under which the sender has written, or "" if there is none."""
+    subject = _find_thread_subject(ctx)
+    return subject if subject and is_shared_from_here(ctx, subject) else ""
+
+
+def is_shared_from_here(ctx: Context, subject: str) -> bool:
+    """Whether this channel's threads of a vote or update share anything.
+
+    Those of a private group stop when the channel is unlinked from it.
+    """
+    tx = ctx.tx
+    if ctx.request.conversation.personal or not tx.groups.list_private_ids():
+        return True
+    kind, number = split_key(subject)
+    with tx.viewed_by(ChannelViewer(expect(tx.conversations.get(ctx.request.conversation)).id)):
+        if kind == Key.VOTE:
+            return tx.votes.get(int(number)) is not None
+        update = tx.updates.get(int(number))
+        return update is not None and not is_hidden(tx, tx.groups.get(update.group_id))
+
+
+def _find_thread_subject(ctx: Context) -> str:
     kind, number = find_replied_to_key(ctx)
     if kind in _SUBJECT_KINDS:
         return _SUBJECT_KINDS[kind].of(number)

@@ -16,6 +16,7 @@ from sqlalchemy import (
     text,
 )
 
+from bot.domain.groups.access import AccessKind
 from bot.domain.groups.groups import GroupState, Role
 from bot.domain.groups.standing import Standing
 from bot.domain.rhythms import Rhythm
@@ -59,14 +60,31 @@ groups = table(
     instant_column("founded_at"),
     Column("last_entry", Json),
     Column("changes", Json),
-    Column("is_private", Flag, nullable=False, server_default="0"),
+    optional_instant_column("private_since"),
+    Column("privacy_question", Text),
     UniqueConstraint("slug"),
 )
 """Groups. Their names are in the community file, or in `proposals`.
 
 - `last_entry` has the names of a closed group that the community file no longer contains.
 - `changes` has the `names` and the `purpose` that a secretary has given the group later, if any.
-- `is_private` says that only its members read its content; see `store.schema.privacy`.
+- `private_since` is set if only its members read its content; see `store.schema.privacy`.
+- `privacy_question` is a `PrivacyQuestion`, or NULL if its leads have never been asked.
+"""
+
+access_changes = table(
+    "access_changes",
+    id_column(),
+    Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    text_column("kind", AccessKind),
+    Column("actor_id", Id, ForeignKey("members.id")),
+    instant_column("at"),
+    never_reuse_ids=True,
+)
+"""Who has gained or lost the right to read a private group, and who caused that.
+
+The people of one change have rows that differ only in `id` and `member_id`.
 """
 
 proposals = table(
@@ -221,6 +239,9 @@ updates = table(
     Column("output_id", Id),
     Column("output_version", Integer),
     Column("via", Text),
+    Column("shares_thread", Flag, nullable=False, server_default="0"),
+    Column("call_id", Id),
+    Column("call_part", Text),
     Index(None, "group_id", "id"),
     Index(None, "group_id", "posted_at"),
     Index(None, "organisation_id", "group_id", "posted_at"),
@@ -239,7 +260,10 @@ updates = table(
 - `output_id` and `output_version` are set if it announces a new version of an output. Its kind is then
   "news".
 - `via` is the name of the API token that posted it.
+- `shares_thread` says that `origin` was addressed to Plenary, so that the replies under it are shared.
+- `call_id` and `call_part` are set if it is the agenda or the notes of a call.
 """
+partial_index("ix_updates_of_calls", updates.c.call_id, where=text("call_id IS NOT NULL"))
 
 IS_NOT_ANNOUNCEMENT = updates.c.kind != literal_column("'announcement'")
 """With a parameter, SQLite would plan a query again at each use, because of the partial index on `kind`."""
@@ -265,13 +289,14 @@ update_drafts = table(
     Column("update_id", Id, ForeignKey("updates.id")),
     Column("objective", Integer),
     Column("file_ids", Text),
+    Column("is_copy", Flag, nullable=False, server_default="1"),
     never_reuse_ids=True,
 )
 """Updates that their author has not confirmed yet.
 
 They are stored because a button is too small to carry the text. `origin` is the chat message in which the
 text was typed. `update_id` is set once the draft is posted. `file_ids` lists the files that will be posted
-with it.
+with it. `is_copy` says that `origin` was not addressed to Plenary, or that this is not known.
 """
 
 report_drafts = table(

@@ -82,7 +82,8 @@ INVENTORY: Mapping[str, TableInventory] = {
     "installations": TableInventory(words="installer", codes="platform tenant app name scopes token"),
     # groups
     "community": TableInventory(codes="source hash instead_of settings"),
-    "groups": TableInventory(words="last_entry changes", codes="slug state"),
+    "groups": TableInventory(words="last_entry changes", codes="slug state privacy_question"),
+    "access_changes": TableInventory(PersonalDataKind.ROLES, codes="kind"),
     "memberships": TableInventory(PersonalDataKind.ROLES, codes="role"),
     "wishes": _erased_with_member(PersonalDataKind.ROLES, codes="role"),
     "group_links": TableInventory(words="title url"),
@@ -98,7 +99,7 @@ INVENTORY: Mapping[str, TableInventory] = {
         PersonalDataKind.WORK,
         own="origin",
         words="text request links hidden via",
-        codes="kind state left_out",
+        codes="kind state left_out call_part",
     ),
     "update_drafts": _erased_with_member(PersonalDataKind.MESSAGES, words="text", codes="origin file_ids"),
     "report_drafts": TableInventory(

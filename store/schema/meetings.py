@@ -411,11 +411,12 @@ actions = table(
     Column("group_id", Id),
     Column("item_id", Id),
     optional_instant_column("withdrawn_at"),
+    Column("call_id", Id),
     never_reuse_ids=True,
 )
 """Action items. `member_id` is the owner, and `giver_id` is the member who assigned it.
 
-`item_id` is the agenda item during which it was assigned.
+`item_id` is the agenda item during which it was assigned, and `call_id` the call from which it has come.
 """
 
 day_organisations = table(

@@ -162,11 +162,12 @@ rosters = table(
     Column("name", Text),
     Column("lacks_profiles", Flag),
     Column("is_private", Flag, nullable=False, server_default="0"),
+    Column("is_surely_private", Flag, nullable=False, server_default="0"),
 )
 """When each channel's list of people was last read (`read_at`), and when to read it again (`due_at`).
 
 - `is_open` says that everybody in the workspace can open the channel.
-- `is_private` says that only invited people can read it.
+- `is_private` says that only invited people can read it. For `is_surely_private`, see `ChannelAccess`.
 - `parent` is, in Teams, the id of the team whose members the channel may share.
 - `lacks_profiles` says that the profiles of some of its people have not been fetched yet.
 """

@@ -16,6 +16,7 @@ from sqlalchemy import (
     cast,
     exists,
     literal,
+    literal_column,
     or_,
     select,
     union_all,
@@ -24,7 +25,7 @@ from sqlalchemy import (
 from bot.domain.groups.updates import UpdateKind
 from bot.domain.keys import Key
 from bot.domain.meetings.search import PieceKind
-from bot.ports.viewers import HiddenGroups
+from bot.ports.viewers import Hidden
 from store.schema import files as file_tables
 from store.schema import groups as group_tables
 from store.schema import meetings as meeting_tables
@@ -32,11 +33,12 @@ from store.schema import votes as vote_tables
 from store.schema.archive import archive
 from store.schema.record import events
 
-type IsHidden = Callable[[HiddenGroups], ColumnElement[bool]]
+type IsHidden = Callable[[Hidden], ColumnElement[bool]]
 """Builds the condition for a row that is hidden with these groups. It is never NULL."""
 
 _COMMON_UPDATE_KINDS = (UpdateKind.REPORT.value, UpdateKind.ENTERED.value)
 """A report is written for all members."""
+_COMMON_PIECE_KINDS = (PieceKind.OUTPUT, PieceKind.DECISION, PieceKind.MINUTES, PieceKind.PUBLIC_MINUTES)
 _updates = group_tables.updates
 _votes = vote_tables.votes
 _files = file_tables.files
@@ -54,7 +56,7 @@ _TABLES_BY_KEY = {
 
 
 def _of_group(table: Table) -> IsHidden:
-    return lambda hidden: and_(table.c.group_id.is_not(None), table.c.group_id.in_(hidden))
+    return lambda hidden: and_(table.c.group_id.is_not(None), table.c.group_id.in_(hidden.group_ids))
 
 
 def _of_parent(column: Column[Any], parent: Table, is_hidden: IsHidden) -> IsHidden:
@@ -66,30 +68,46 @@ def _either(*conditions: IsHidden) -> IsHidden:
     return lambda hidden: or_(*(is_hidden(hidden) for is_hidden in conditions))
 
 
-def _is_hidden_update(hidden: HiddenGroups) -> ColumnElement[bool]:
-    return and_(_updates.c.group_id.in_(hidden), _updates.c.kind.not_in(_COMMON_UPDATE_KINDS))
+def _is_common_update() -> ColumnElement[bool]:
+    """Whether an update is a report, or announces an output."""
+    return or_(_updates.c.kind.in_(_COMMON_UPDATE_KINDS), _updates.c.output_id.is_not(None))
 
 
-_is_hidden_vote = _of_group(_votes)
+def _is_hidden_update(hidden: Hidden) -> ColumnElement[bool]:
+    return and_(_updates.c.group_id.in_(hidden.group_ids), ~_is_common_update())
 
 
-def _is_hidden_piece(hidden: HiddenGroups) -> ColumnElement[bool]:
-    """Hides the search's entries for a group, except those of its outputs and reports."""
-    is_report = exists().where(_updates.c.id == archive.c.number, _updates.c.kind.in_(_COMMON_UPDATE_KINDS))
-    is_common = or_(
-        archive.c.kind == PieceKind.OUTPUT.value,
-        and_(archive.c.kind == PieceKind.UPDATE.value, is_report.correlate(archive)),
+def _is_readable_vote(hidden: Hidden) -> ColumnElement[bool]:
+    """Whether the viewer reads a vote even if its group is hidden."""
+    return or_(
+        _votes.c.is_common == literal_column("1"),
+        *(_votes.c.id == number for number in hidden.except_vote_ids),
     )
-    return and_(archive.c.group_id.in_(hidden), ~is_common)
 
 
-def _is_hidden_background(hidden: HiddenGroups) -> ColumnElement[bool]:
+def _is_hidden_vote(hidden: Hidden) -> ColumnElement[bool]:
+    return and_(_votes.c.group_id.in_(hidden.group_ids), ~_is_readable_vote(hidden))
+
+
+def _is_hidden_piece(hidden: Hidden) -> ColumnElement[bool]:
+    """Hides the search's entries for a group, except those of things that the viewer reads."""
+    is_report = exists().where(_updates.c.id == archive.c.number, _is_common_update())
+    is_readable_vote = exists().where(_votes.c.id == archive.c.number, _is_readable_vote(hidden))
+    is_readable = or_(
+        archive.c.kind.in_(kind.value for kind in _COMMON_PIECE_KINDS),
+        and_(archive.c.kind == PieceKind.UPDATE.value, is_report.correlate(archive)),
+        and_(archive.c.kind == PieceKind.VOTE.value, is_readable_vote.correlate(archive)),
+    )
+    return and_(_of_group(archive)(hidden), ~is_readable)
+
+
+def _is_hidden_background(hidden: Hidden) -> ColumnElement[bool]:
     backgrounds = meeting_tables.backgrounds
     of_hidden_vote = _of_parent(backgrounds.c.subject_id, _votes, _is_hidden_vote)
     return and_(backgrounds.c.about == Key.VOTE.value, of_hidden_vote(hidden))
 
 
-def _select_keys(hidden: HiddenGroups, *kinds: Key) -> CompoundSelect[Any]:
+def _select_keys(hidden: Hidden, *kinds: Key) -> CompoundSelect[Any]:
     """Selects the keys, such as "update:12", of the hidden things of these kinds."""
     tables = ((kind, _TABLES_BY_KEY[kind]) for kind in kinds)
     return union_all(
@@ -100,11 +118,11 @@ def _select_keys(hidden: HiddenGroups, *kinds: Key) -> CompoundSelect[Any]:
     )
 
 
-def _is_hidden_attachment(hidden: HiddenGroups) -> ColumnElement[bool]:
+def _is_hidden_attachment(hidden: Hidden) -> ColumnElement[bool]:
     return _attachments.c.subject.in_(_select_keys(hidden, Key.UPDATE, Key.VOTE))
 
 
-def _is_hidden_file(hidden: HiddenGroups) -> ColumnElement[bool]:
+def _is_hidden_file(hidden: Hidden) -> ColumnElement[bool]:
     """Hides a file that is attached only to hidden things. An update for two groups shares its files."""
     is_attached = exists().where(_attachments.c.file_id == _files.c.id).correlate(_files)
     return and_(is_attached, ~is_attached.where(~_is_hidden_attachment(hidden)))
@@ -147,7 +165,7 @@ HIDDEN_ROWS: Mapping[Table, IsHidden] = {
         group_tables.update_versions.c.update_id, _updates, _is_hidden_update
     ),
     _votes: _is_hidden_vote,
-    # The replies to a report are hidden too.
+    # The replies to a report or an output are hidden too.
     vote_tables.remarks: _either(
         _of_parent(vote_tables.remarks.c.update_id, _updates, _of_group(_updates)),
         _of_parent(vote_tables.remarks.c.vote_id, _votes, _is_hidden_vote),
@@ -167,8 +185,8 @@ _COMMON_TABLES_BY_REASON = {
         reads rosters senders successions tenants tokens webhooks
     """,
     "Every member sees a group's name, purpose, people and outputs.": """
-        group_steps groups mandate_drafts mandates memberships output_versions outputs proposals seats
-        standing_steps wishes
+        access_changes group_steps groups mandate_drafts mandates memberships output_versions outputs
+        proposals seats standing_steps wishes
     """,
     "Meetings, their minutes and elections are for all members.": """
         agenda_items candidates day_organisations day_people day_quorums elections guests item_series marks

@@ -51,6 +51,7 @@ votes = table(
     Column("edition", Integer),
     Column("chose_close", Flag),
     Column("item_id", Id),
+    Column("is_common", Flag, nullable=False, server_default="0"),
     Index(None, "state", "closes_at"),
     never_reuse_ids=True,
 )
@@ -63,6 +64,7 @@ votes = table(
 - `edition` counts how often a name was erased from the rule. It is unrelated to the editions of minutes.
 - `chose_close` says whether the mover chose the deadline. It is NULL for drafts of release 0.1.0.
 - `item_id` is the agenda item during which it opened.
+- `is_common` says that all members read it even if its group is private: it is an election, or all vote.
 """
 
 rolls = table(

@@ -14,7 +14,7 @@ from sqlalchemy.ext.compiler import compiles
 from sqlalchemy.sql.compiler import SQLCompiler
 from sqlalchemy.sql.visitors import InternalTraversal
 
-from bot.ports.viewers import HiddenGroups
+from bot.ports.viewers import Hidden
 from store.schema.privacy import HIDDEN_ROWS
 
 _HIDDEN_ATTRIBUTE = "hidden_groups"
@@ -38,7 +38,7 @@ class Gated(Executable, ClauseElement):
         ("hidden", InternalTraversal.dp_plain_obj),
     ]
 
-    def __init__(self, query: Any, hidden: HiddenGroups) -> None:  # noqa: ANN401 - any kind of SELECT
+    def __init__(self, query: Any, hidden: Hidden) -> None:  # noqa: ANN401 - any kind of SELECT
         self.query = query
         self.hidden = hidden
 
@@ -60,7 +60,7 @@ def _compile_table(table: Table, compiler: SQLCompiler, **options: Any) -> str: 
     if table not in HIDDEN_ROWS or not options.get("asfrom") or options.get("ashint"):
         return name
     setattr(compiler, _IS_GATED_ATTRIBUTE, True)
-    hidden = getattr(compiler, _HIDDEN_ATTRIBUTE, ())
+    hidden = getattr(compiler, _HIDDEN_ATTRIBUTE, None)
     if not hidden:
         return name
     visible_rows: Select[Any] = (

@@ -23,7 +23,7 @@ from sqlalchemy.sql import ClauseElement
 from sqlalchemy.sql.compiler import SQLCompiler
 from sqlalchemy.sql.selectable import ReturnsRows, SelectBase
 
-from bot.ports.viewers import HiddenGroups
+from bot.ports.viewers import NOTHING_HIDDEN, Hidden
 from store.schema import metadata
 from store.statements.gate import Gated, names_gated_table
 
@@ -51,7 +51,7 @@ class Prepared:
     execution.
     """
 
-    def __init__(self, statement: ClauseElement, dialect: Dialect, hidden: HiddenGroups = ()) -> None:
+    def __init__(self, statement: ClauseElement, dialect: Dialect, hidden: Hidden = NOTHING_HIDDEN) -> None:
         compiled = (Gated(statement, hidden) if hidden else statement).compile(dialect=dialect)
         if not isinstance(compiled, SQLCompiler):
             raise TypeError(f"not a statement: {compiled}")
@@ -123,7 +123,7 @@ class StatementCache(dict[StatementBuilder, Prepared]):
         self.compile_gated = lru_cache(MAX_GATED_STATEMENTS)(self._compile_gated)
         """Returns a query without the content of some groups."""
 
-    def _compile_gated(self, build: StatementBuilder, hidden: HiddenGroups) -> Prepared:
+    def _compile_gated(self, build: StatementBuilder, hidden: Hidden) -> Prepared:
         return Prepared(build(), self._dialect, hidden)
 
     def __missing__(self, build: StatementBuilder) -> Prepared:

@@ -30,7 +30,7 @@ from sqlalchemy import (
 from sqlalchemy.ext.compiler import compiles
 
 from bot.ports import WouldWrite
-from bot.ports.viewers import HiddenGroups
+from bot.ports.viewers import COMMON, Hidden
 from store.schema.types import Instant
 from store.statements.gate import Gated, names_gated_table
 from store.statements.prepared import StatementBuilder, StatementCache, list_tables
@@ -118,10 +118,16 @@ class Sql:
         self._gated_keys: set[Hashable] = set()
         """The keys of `read_cached` whose results depend on the viewer."""
 
-    def find_hidden_groups(self) -> HiddenGroups:
-        """Returns the groups that are hidden from the viewer, or raises `NoViewer`."""
-        hidden = self.viewing.require_hidden()
-        self.sources |= hidden.sources
+    def find_hidden(self) -> Hidden:
+        """Returns what is hidden from the viewer, or raises `NoViewer`."""
+        hidden, sources = self.viewing.require_hidden()
+        self.sources |= sources
+        return hidden
+
+    def list_private_groups(self) -> tuple[int, ...]:
+        """Returns the ids of all private groups. Once the sender of a request is known, it needs no query."""
+        hidden, sources = self.viewing.look_up(COMMON)
+        self.sources |= sources
         return hidden.group_ids
 
     def _note_written(self, table_name: str) -> None:
@@ -186,7 +192,7 @@ class Sql:
     def _query(self, build: StatementBuilder, values: Mapping[str, Any]) -> list[Any]:
         prepared = self._statements[build]
         self.sources.update(prepared.tables)
-        if prepared.is_gated and (hidden := self.find_hidden_groups()):
+        if prepared.is_gated and (hidden := self.find_hidden()):
             prepared = self._statements.compile_gated(build, hidden)
         return prepared.decode_rows(
             self._cursor.execute(prepared.text, prepared.parameters(values)).fetchall()
@@ -212,13 +218,13 @@ class Sql:
         """
         if self.is_postgres and not self.snapshot:
             return read()
-        cache_key = (key, self.find_hidden_groups()) if key in self._gated_keys else key
+        cache_key = (key, self.find_hidden()) if key in self._gated_keys else key
         if cache_key not in self._cache:
             use_count = self.viewing.use_count
             result = self.trace(read)
             if self.viewing.use_count != use_count:
                 self._gated_keys.add(key)
-                cache_key = (key, self.find_hidden_groups())
+                cache_key = (key, self.find_hidden())
             self._cache[cache_key] = result
         value: T
         value, sources = self._cache[cache_key]
@@ -338,7 +344,7 @@ class Sql:
         hidden = self.viewing.peek_hidden()
         result = self._connection.execute(Gated(query, hidden) if hidden else query, parameters)
         if names_gated_table(result.context.compiled):
-            self.find_hidden_groups()
+            self.find_hidden()
         self.sources.update(list_tables(str(result.context.compiled)))
         return result
 

@@ -100,6 +100,20 @@ def test_news_come_signed_small_and_in_their_order(office: Office) -> None:
     assert len(ids) == 3
 
 
+def test_a_webhook_hears_nothing_of_a_private_group_but_its_report(office: Office) -> None:
+    with receiving(Receiver()) as tool:
+        room = Room(office)
+        office.confirms("lead", "make private training")
+        tools = Tools(office, tool)
+        room.says("ana", "update We met in Dakar.")
+        office.does("lead", "call training 2026-09-17 15:00")
+        office.confirms("lead", "report training: on track: We met in Goma.")
+        tools.happens()
+        tools.round()
+
+    assert [one["data"]["id"] for one in tool.heard] == [2]
+
+
 def test_updates_and_reports_are_news_without_their_text(office: Office) -> None:
     with receiving(Receiver()) as tool:
         room = Room(office)

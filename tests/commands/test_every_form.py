@@ -51,6 +51,10 @@ CASES = {
     "attend": Case("how", "online", "no", {"meeting": "1"}, ("attend 1 in",)),
     "away": change_date("until", "away until 2026-09-10"),
     "background": change_text("text", ITEM, "background item 1 Old words", about="item", number="1"),
+    **{
+        name: change_text("text", f"call training in 10 minutes {LINK}", f"{name} 1 Old words", call="1")
+        for name in ("call-agenda", "call-notes")
+    },
     "change-session": change_text("title", meeting="1", session="1"),
     "change-site": Case(
         "zone",

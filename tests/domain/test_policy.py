@@ -17,6 +17,7 @@ from bot.domain.policy import (
 )
 
 GROUP, ORGANISATION, MEMBER = 1, 10, 100
+PRIVATE_GROUP = 3
 
 
 @dataclass(frozen=True)
@@ -32,6 +33,10 @@ class Actor:
     chairs: frozenset[int] = frozenset()
     community_roles: frozenset[str] = frozenset()
     has_only_seat: bool = False
+
+    @property
+    def leads_in_private(self) -> frozenset[int]:
+        return self.leads & {PRIVATE_GROUP}
 
     @property
     def is_in_community(self) -> bool:
@@ -67,15 +72,16 @@ TABLE = {
     "draft-plenary-motion": "any-lead chair secretary",
     "open-plenary-vote": "chair secretary",
     "decide": "chair secretary",
-    "finish": "owner secretary",
+    "change-action": "chair secretary private-lead",
+    "finish": "owner secretary private-lead",
     "draft-body-vote": "body-chair secretary",
     "open-body-vote": "body-chair",
     "break-tie": "body-chair",
     "draw-lot": "body-chair",
-    "draw-lot-as-chair": "chair",
+    "draw-lot-as-chair": "chair private-lead",
     "rule-on-challenge": "body-chair",
-    "rule-as-chair": "chair",
-    "certify": "secretary",
+    "rule-as-chair": "chair private-lead",
+    "certify": "secretary private-lead",
     "certify-as-chair": "chair",
 }
 GROUPS = st.frozensets(st.integers(1, 3))
@@ -120,6 +126,7 @@ def applies(word: str, actor: Actor, target: Target) -> bool:
         "author": itself and (can_vote or "secretary" in actor.community_roles),
         "owner": itself,
         "lead": target.group_id in actor.leads,
+        "private-lead": target.group_id == PRIVATE_GROUP and PRIVATE_GROUP in actor.leads,
         "any-lead": len(actor.leads) > 0,
         "any-delegate": len(actor.delegate_of) > 0,
         "focal-point": target.group_id in actor.focal_of,
@@ -187,7 +194,7 @@ def test_rights_over_one_object_are_none_over_another(action: Action) -> None:
     of_any = {Action.DRAFT_PLENARY_MOTION, Action.PROPOSE_GROUP}
     for_offices = {
         Action.ADMINISTER, Action.DECIDE, Action.OPEN_PLENARY_VOTE, Action.DRAW_LOT_AS_CHAIR,
-        Action.RULE_AS_CHAIR, Action.CERTIFY, Action.CERTIFY_AS_CHAIR,
+        Action.RULE_AS_CHAIR, Action.CERTIFY, Action.CERTIFY_AS_CHAIR, Action.CHANGE_ACTION,
     }  # fmt: skip
 
     assert is_allowed(actor, action, own) is (action not in for_offices)

@@ -12,6 +12,7 @@ from bot.domain.elections.candidates import Consent
 from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
 from bot.domain.files import FileProblem
+from bot.domain.groups.access import AccessKind
 from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.news_schedules import NewsSchedule
 from bot.domain.groups.standing import Standing, StandingStep
@@ -36,6 +37,7 @@ from bot.groups.cards.news_requests import UpdateRequested
 from bot.groups.channel_requests import ChannelRequest
 from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
+from bot.ports.rosters import ChannelAccess
 from bot.requests import ConversationKey, Hints
 from store.schema.groups import updates
 from store.schema.outgoing import deliveries
@@ -104,6 +106,23 @@ class World:
         return self.group.id, ChannelRequest(
             channel, expect(self.tx.accounts.get(ben)).id, ("en",), ""
         ).dump()
+
+    def add_to_private_group(self) -> int:
+        return self.tx.access_changes.add(self.group.id, AccessKind.ADDED, [self.ben.id], self.ana.id)
+
+    def link_private_channel(self, *, is_group_private: bool) -> int:
+        """Returns the channel's id. Ben is in it, but not in the group."""
+        tx = self.tx
+        here = ConversationKey(*HERE, "C1", personal=False)
+        ben = IdentityKey(*HERE, "UBEN")
+        tx.accounts.add(ben, self.ben.id, Hints())
+        tx.accounts.record_use(ben, here, Hints())
+        channel_id = expect(tx.conversations.get(here)).id
+        tx.conversations.follow(channel_id, self.group.id, ())
+        tx.groups.set_private(self.group.id, is_private=is_group_private)
+        for lease in tx.rosters.claim(HERE):
+            tx.rosters.save(lease, ChannelAccess(is_private=True), [ben.user])
+        return channel_id
 
     def schedule_news(self) -> int:
         begins = self.tx.now.replace(tzinfo=None)
@@ -514,6 +533,10 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "update-suggested": lambda w: (w.leave_unposted(), f"{w.ben.id} {w.group.id}"),
     "channel-asked": lambda w: w.ask_for_channel(is_allowed=False),
     "channel-allowed": lambda w: w.ask_for_channel(is_allowed=True),
+    "access-granted": World.add_to_private_group,
+    "privacy-asked": lambda w: (w.link_private_channel(is_group_private=False), w.group.id)[1],
+    "channel-outsiders": lambda w: w.link_private_channel(is_group_private=True),
+    "channel-unlinked": lambda w: (w.group.id, "#committee"),
     "update-deleted": World.report,
     "file-not-kept": World.lose_file,
     "file-removed": World.lose_file,

@@ -189,6 +189,9 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         },
         "call": {g: Row((g, "2027-05-14 15:00", "https://meet.example.org/1"), leads[g]) for g in GROUPS},
         "calls": {"-": Row((), SEEING)},
+        "show-call": {"-": Row(("1",), SEEING)},
+        **{f"call-{part}": {"-": Row(("1", "Fuel"), leads["training"])} for part in ("agenda", "notes")},
+        "call-action": {"-": Row(("1", "Count", f"#{world.members['lead']}", "in 5d"), leads["training"])},
         **{f"{verb} call": {"-": Row(("1",), leads["training"])} for verb in ("move", "cancel", "repeat")},
         **{f"{verb} calls": {"-": Row(("1",), leads["training"])} for verb in ("move", "cancel")},
         "miss call": {"-": Row(("1",), CONFIRMED)},
@@ -492,6 +495,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "ballot": {
             "-": Row((str(votes["training"]), own, "yes", "letter", "mail"), frozenset({"secretary"}))
         },
+        **{f"make {word}": {g: Row((g,), leads[g]) for g in GROUPS} for word in ("private", "open")},
+        "membership-changes": {"-": Row(("training",), SEEING)},
         "follow": {g: Row((g,), leads[g]) for g in GROUPS},
         "ask-channel": {g: Row((g,), CONFIRMED) for g in GROUPS},
         "allow-channel": {g: Row((g, "1"), leads[g]) for g in GROUPS},

@@ -37,6 +37,10 @@ class SlackPerson:
         answer = self._sent(lambda: self.client.command(self.user, "/wg", text, channel=channel, **how))
         return tidy(self.slack.text_of(answer.json)) if answer.body.strip() else self._next(seen)
 
+    def shares_with_all(self) -> None:
+        """Confirms that a private channel shows an open group. The answer is in the channel."""
+        self.client.press(self.user, self.sees("Share with all members"), "Share with all members")
+
     def writes(self, text: str, *, files: Sequence[dict[str, Any]] = (), **how: Unpack[How]) -> str:
         """Waits for the answer. A notice may come first."""
         self._put_away()

@@ -85,6 +85,7 @@ def test_only_its_members_get_a_link_to_a_private_channel(stage: Town) -> None:
     inside, outside = stage.delegate("slack"), stage.delegate("slack")
     stage.slack.add_channel(TEAM, "C0HUSHED1", "hushed", [stage.secretary.user, inside.user], private=True)
     stage.secretary.says("follow partnerships in en", channel="C0HUSHED1")
+    stage.secretary.shares_with_all()
     stage.rests()
 
     assert "Updates appear in C0HUSHED1." in inside.says("join partnerships")

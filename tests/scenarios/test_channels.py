@@ -24,6 +24,7 @@ def test_a_channel_follows_a_group_from_the_invitation_on_and_under_another_id(s
     assert "Show a group’s votes" in stage.slack.text_of(hello)
     assert lead.client.joins(stage.clerks[0].user, TRUCKS, inviter=lead.user).ok
     lead.says("follow training in en", channel=TRUCKS)
+    lead.shares_with_all()
     number = stage.opens("training", "Do we share trucks?", lead)
     (notice,) = until(lambda: _shown(stage, TRUCKS, "Do we share trucks?"))
     stage.rests()  # Slack shows a message before the bot has stored its id

@@ -98,9 +98,8 @@ def create_group(club: Club) -> None:
         sol.client.install(team, by=sol.user)
         sol.says_in(club.channel, "new group")
         sol.front = sol.sees("Create group")
-        club.notes(
-            sol.fills(**{"purpose": "Keep the workshop running", "lead.picked.person": club.ana.user.aad_id})
-        )
+        lead = {"lead.picked.person": club.ana.user.aad_id}
+        club.notes(sol.fills(purpose="Keep the workshop running", visibility="open", **lead))
     club.shows_in_channel("Woodwork is a new working group")
 
 

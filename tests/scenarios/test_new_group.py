@@ -61,7 +61,8 @@ def test_a_group_is_created_and_joined_in_a_channel_of_slack(club: Town) -> None
 def create_in_channel(club: Town, name: str) -> None:
     sam = club.secretary
     sam.says("new group", channel=CHANNEL)
-    sam.client.submit(sam.user, values={"name": name, "purpose": "Keeps order", "lead.picked": sam.user})
+    values = {"name": name, "purpose": "Keeps order", "lead.picked": sam.user, "visibility": "open"}
+    sam.client.submit(sam.user, values=values)
 
 
 def test_a_private_channel_learns_once_that_each_of_its_groups_is_not_private(club: Town) -> None:
@@ -69,11 +70,13 @@ def test_a_private_channel_learns_once_that_each_of_its_groups_is_not_private(cl
     club.slack.add_channel(TEAM, CHANNEL, "committee", [sam.user], private=True)
 
     create_in_channel(club, "Committee")
+    club.secretary.shares_with_all()
     warning = club.await_in_channel("This channel is private, but Committee is not a private group", CHANNEL)
     create_in_channel(club, "Finance")
     club.await_in_channel("This channel is private, but Finance is not a private group", CHANNEL)
     do(sam, "new group “Choir” purpose “Sings” with " + sam.name)
     sam.says("follow choir", channel=CHANNEL)
+    club.secretary.shares_with_all()
     club.await_in_channel("This channel is private, but Choir is not a private group", CHANNEL)
     club.later(hours=7)
     club.rests()
@@ -111,6 +114,7 @@ def test_a_private_channel_of_teams_is_warned_too(club: Town) -> None:
     club.teams.directory.install(club.teams.app, board)
 
     sam.says_in(board, "follow plenary")
+    sam.presses("Share with all members")
 
     def read_board() -> str:
         posted = (message for message in club.teams.log.all() if message.place.channel is board)
@@ -134,7 +138,7 @@ def test_a_group_is_created_and_joined_in_a_channel_of_teams(club: Town) -> None
     sam.says_in(channel, "new group")
     sam.front = sam.sees("Create group", "The group’s updates and votes will appear in #Pottery.")
     assert sam.sees("Create group", "Required: choose above or type here.")
-    sam.fills(**{"lead.picked.person": ana.aad_id})
+    sam.fills(**{"lead.picked.person": ana.aad_id, "visibility": "open"})
 
     until(lambda: find_notice("Pottery is a new working group"))
     reader.presses("Join Pottery")

@@ -32,6 +32,13 @@ SEES_EVERYTHING = {
     "adapters/web/pages/sign_in.py",
     "adapters/web/uploads.py",
     "bot/files/downloads.py",
+    "bot/groups/lifecycle.py",
+    "bot/minutes/public.py",
+    "bot/people/founding.py",
+    "bot/people/identity_rules.py",
+    "bot/people/leaving.py",
+    "bot/people/merging.py",
+    "bot/ports/viewed_store.py",
     "bot/sending/sender.py",
     "bot/service/handler/files.py",
     "bot/service/handler/resolve.py",
@@ -40,9 +47,12 @@ SEES_EVERYTHING = {
     "bot/service/messages/redrawing.py",
     "bot/service/scheduling/erasure.py",
     "bot/service/scheduling/jobs.py",
+    "bot/votes/merged_voters.py",
+    "store/community_loading.py",
+    "store/groups.py",
     "store/log.py",
+    "store/personal_data.py",
     "store/record.py",
-    "store/statements/viewing.py",
 }
 """The modules that read all private groups. Add one only if it shows and copies no text."""
 
@@ -111,10 +121,24 @@ def test_a_gated_table_can_be_locked_and_renamed(database: Database, table: Tabl
     database.run(read)
 
 
-def test_only_reviewed_modules_see_everything() -> None:
+def list_modules_with(pattern: str) -> set[str]:
     sources = (path for folder in ("adapters", "bot", "store") for path in (ROOT / folder).rglob("*.py"))
-    pattern = re.compile(r"^from bot\.ports\.viewers import .*EVERYTHING", re.MULTILINE)
+    matches = (path for path in sources if re.search(pattern, path.read_text("utf-8"), re.MULTILINE))
+    return {str(path.relative_to(ROOT)) for path in matches}
 
-    found = {str(path.relative_to(ROOT)) for path in sources if pattern.search(path.read_text("utf-8"))}
 
-    assert found == SEES_EVERYTHING
+def test_only_reviewed_modules_see_everything() -> None:
+    assert (
+        list_modules_with(r"^from bot\.ports\.\w+ import .*(EVERYTHING|sees_everything)") == SEES_EVERYTHING
+    )
+
+
+def test_only_reviewed_modules_let_people_into_groups() -> None:
+    """Each must refuse a private group, or call `record_access_changes` afterwards."""
+    assert list_modules_with(r"\.(memberships\.join|seats\.fill|merge_members)\(|\bjoin_group\(") == {
+        "bot/elections/seating.py",
+        "bot/groups/joining.py",
+        "bot/groups/roles.py",
+        "bot/people/merging.py",
+        "bot/people/organisation_import.py",
+    }

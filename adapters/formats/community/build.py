@@ -108,7 +108,7 @@ def _build_group(slug: str, group: GroupShape) -> GroupEntry:
     charter = _build_charter(group.mandate) if group.mandate else None
     names = _build_names(group.name)
     purpose = _build_names(group.purpose)
-    return GroupEntry(slug, group.kind, names, group.aliases, charter, group.contact, purpose)
+    return GroupEntry(slug, group.kind, names, group.aliases, charter, group.contact, purpose, group.private)
 
 
 def _build_charter(mandate: MandateShape) -> Charter:

@@ -87,8 +87,11 @@ class GroupShape(Entry):
     aliases: tuple[Line, ...] = ()
     contact: Line = ""
     mandate: MandateShape | None = None
+    private: bool = False
 
     def list_faults(self) -> Iterator[Fault]:
+        if self.kind is GroupKind.PLENARY and self.private:
+            yield Fault("the group of all members cannot be private", "remove this key", ("private",))
         if self.kind is GroupKind.INFORMATION and self.mandate:
             remedy = "remove it, or write `kind: working`"
             yield Fault("an information-sharing group cannot have a mandate", remedy, ("mandate",))

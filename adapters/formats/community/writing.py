@@ -115,6 +115,7 @@ def _write_group(group: GroupEntry) -> dict[str, Any]:
         "purpose": _write_text(group.purpose) if group.purpose else None,
         "aliases": group.aliases,
         "contact": group.contact or None,
+        "private": group.is_private or None,
         "mandate": _write_mandate(group.charter) if group.charter else None,
     }
 

@@ -107,6 +107,7 @@ def convert_group(reader: ApiReader, group: Group) -> schemas.Group:
         kind=group.kind.value,
         state=group.state.value,
         name=reader.localise_texts(group.names),
+        private=group.is_private,
         organisations=len(find_represented_organisations(reader.tx.memberships.of_group(group.id))),
         mandate=_convert_mandate(reader, group),
         url=f"{reader.url}/groups{page}",

@@ -59,6 +59,7 @@ class Group(Shape):
     kind: str
     state: str
     name: Texts
+    private: bool = Field(description="Whether only its members can read its updates, votes and calls.")
     organisations: int = Field(
         description=(
             "The number of organisations represented, or the number of people if the members are people."

@@ -31,6 +31,7 @@ from bot.facts.endorsements import find_version_file
 from bot.facts.usage import uses_outputs
 from bot.groups.output_files import offer_version_file
 from bot.home.cards import search
+from bot.home.cards.call_page import render_call_page
 from bot.minutes.cards import minutes
 from bot.minutes.search import EDITION_BY_PIECE_KIND
 from bot.phrases import Localizer, gettext_noop
@@ -261,15 +262,22 @@ def _render_piece(tx: Transaction, piece: Piece, visit: Visit, *, can_see_board:
     )
     if not may_see:
         return None
-    card = search.render_piece(
-        tx, piece, visit.member, visit.l10n, RELATIVE_BASE_URL, only_endorsed=not visit.is_confirmed
-    )
+    if piece.kind is PieceKind.CALL:
+        return _render_call(tx, piece.number, visit)
+    card = search.render_piece(tx, piece, visit.l10n, RELATIVE_BASE_URL, only_endorsed=not visit.is_confirmed)
     output = tx.outputs.get(piece.number) if piece.kind is PieceKind.OUTPUT and visit.is_confirmed else None
     if card is None or output is None:
         return card
     if buttons := _build_output_buttons(tx, output, visit):
         return replace(card, body=(*card.body, Actions(buttons)))
     return card
+
+
+def _render_call(tx: Transaction, number: int, visit: Visit) -> Card | None:
+    call = tx.calls.get(number)
+    if call is None or visit.member is None or not visit.is_confirmed:
+        return None
+    return render_call_page(tx, call, visit.member, visit.find_asker(tx), visit.l10n, RELATIVE_BASE_URL)
 
 
 def _build_output_buttons(tx: Transaction, output: Output, visit: Visit) -> tuple[Button, ...]:

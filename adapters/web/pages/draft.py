@@ -25,8 +25,8 @@ from bot.votes.cards.ballots import name_option_with_letter
 from bot.votes.cards.endorsements import render_subject
 from bot.votes.cards.rule_descriptions import (
     describe_effect,
+    describe_readers,
     describe_rule,
-    describe_secrecy,
     describe_straw_poll,
 )
 from bot.votes.cards.version_files import render_public_file_warning
@@ -102,7 +102,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
         ],
         # What the result will mean. A straw poll only says that it is not binding.
         "means": next(iter(describe_straw_poll(vote.rule, l10n)), describe_effect(vote.rule, group, l10n)),
-        "secrecy": describe_secrecy(vote.rule, l10n),
+        "secrecy": describe_readers(tx, vote, l10n),
         "voters": [unit.name for unit in eligible_voters],
         "rules": describe_rule(vote.rule, len(eligible_voters), l10n),
         "warnings": [*filter(_is_warning, remarks), *render_second_profiles_section(tx, vote, reader, l10n)],

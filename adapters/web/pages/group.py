@@ -16,9 +16,11 @@ from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import can_have_outputs
 from bot.domain.instants import to_local
+from bot.facts.privacy import is_hidden
 from bot.facts.usage import uses_outputs
 from bot.facts.votes import list_open_votes
 from bot.groups.cards import news_schedules
+from bot.groups.cards.call_papers import list_paper_buttons
 from bot.groups.cards.news_requests import request_updates_button
 from bot.ports import Transaction
 
@@ -44,9 +46,8 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     group = find_working_group(tx, slug)
     if group is None:
         return None
-    allowed_forms = {
-        form_name for form_name, group_ids in list_groups_by_form(tx, visit).items() if group.id in group_ids
-    }
+    groups_by_form = {} if is_hidden(tx, group) else list_groups_by_form(tx, visit)
+    allowed_forms = {form_name for form_name, group_ids in groups_by_form.items() if group.id in group_ids}
     # One update more than fits on the page shows whether there are older ones.
     latest_updates = tx.updates.list_latest(
         group.id, MAX_POSTS_PER_PAGE + 1, read_before_id(visit), skip_empty=True, with_announcements=True
@@ -63,6 +64,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "call_day": format_local_short_day(call.starts_at, visit.zone, visit.l10n.language) if call else "",
         "call_hour": f"{to_local(call.starts_at, visit.zone):%H:%M}" if call else "",
         "call_is_live": bool(call and call.is_live(tx.now)),
+        "paper_buttons": list_paper_buttons(tx, call, expect(visit.member), visit.l10n) if call else [],
         "report": describe_report_status(tx, group, visit),
         "news_schedule": news_schedules.render_group_schedule(tx, group, expect(visit.member), visit.l10n),
         "ask": request_updates_button(group, visit.l10n),

@@ -21,6 +21,7 @@ from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.usage import uses_outputs
 from bot.groups.cards import lifecycle
 from bot.groups.cards.mandates import choose_translation
+from bot.groups.cards.privacy import switch_privacy_button
 from bot.groups.output_files import offer_version_file
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -65,6 +66,7 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         # Whether the reader gets the button *Publish an output*, and the buttons to edit and close the group.
         "publishes": can_manage and can_have_outputs(group) and uses_outputs(tx),
         "edits": visit.can_administer and group.state not in ENDED_STATES,
+        "privacy_button": switch_privacy_button(tx, group, visit.find_asker(tx), l10n),
         "outputs": _list_outputs(tx, group, visit, can_manage=can_manage),
         "report": describe_report_status(tx, group, visit),
         "links": tx.groups.list_links(group.id),

@@ -8,7 +8,7 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE_KINDS, Group
 from bot.domain.groups.memberships import find_represented_organisations
 from bot.elections.cards.seats import render_seats, render_vacancies
-from bot.facts.groups import find_lead
+from bot.facts.groups import find_lead, list_member_ids
 from bot.groups.cards.joining import find_purpose
 from bot.ports import Transaction
 
@@ -34,7 +34,7 @@ def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
     memberships = tx.memberships.of_group(group.id)
     organisation_count = len(find_represented_organisations(memberships))
     open_vote_count = len(tx.votes.list_live_in_group(group.id)) if visit.is_confirmed else 0
-    is_member = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)
+    is_member = visit.member is not None and visit.member.id in list_member_ids(tx, group.id)
     has_asked_to_join = visit.member is not None and group.id in tx.join_wishes.of_member(visit.member.id)
     lead = find_lead(tx, group) if visit.is_confirmed else None
     call = tx.calls.get_next(group.id) if visit.is_confirmed else None
@@ -54,7 +54,8 @@ def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
         "call": l10n.say("Next call: {at}.", at=call.starts_at) if call else (),
         "is_own": is_member,
         "is_wished": has_asked_to_join,
-        "can_join": visit.member is not None and not (is_member or has_asked_to_join),
+        "can_join": visit.member is not None and not (is_member or has_asked_to_join or group.is_private),
+        "is_private": group.is_private,
         "seats": render_seats(tx, group, l10n, with_holders=visit.is_confirmed),
         "vacancies": render_vacancies(tx, group, l10n) if visit.can_administer else (),
     }

@@ -28,6 +28,7 @@ from bot.facts.groups import list_last_representatives
 from bot.facts.organisations import has_organisations
 from bot.facts.people import describe_member, name_organisation
 from bot.groups.cards.overview import render_unrepresented_warnings
+from bot.groups.cards.privacy import MAX_NAMES_IN_OVERVIEW, MAX_RECENT_CHANGES, render_access_changes
 from bot.groups.cards.role_changes import label_role_option, list_role_options
 from bot.groups.commands.roles import SAVE_ROLES_COMMAND, person_field_name
 from bot.groups.role_forms import MAX_PERSON_OPTIONS
@@ -84,6 +85,12 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         # Organisations that will be removed from the group, because their last representative has left.
         "lapses": render_unrepresented_warnings(
             tx, list_last_representatives(tx, group)[:MAX_NAMED_VOTERS], visit.l10n
+        ),
+        "changes": render_access_changes(
+            tx,
+            tx.access_changes.of_group(group.id)[-MAX_RECENT_CHANGES:],
+            visit.l10n,
+            name_limit=MAX_NAMES_IN_OVERVIEW,
         ),
         **_describe_voters(tx, group, visit),
     }

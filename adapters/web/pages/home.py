@@ -192,7 +192,7 @@ def _list_groups(tx: Transaction, groups: Sequence[Group], l10n: Localizer) -> l
     """Returns the slug, name and size of each group."""
     sizes = tx.memberships.count_people([group.id for group in groups])
     return [
-        (g.slug, g.name_in(l10n.language), l10n.count("{count} person", "{count} people", sizes[g.id]))
+        (g.slug, g.label_in(l10n.language), l10n.count("{count} person", "{count} people", sizes[g.id]))
         for g in groups
     ]
 

@@ -30,6 +30,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.facts import reports
 from bot.facts.groups import list_acting_roles, list_reporting_groups
 from bot.facts.meetings import find_report_deadline, list_coming_meetings
+from bot.facts.privacy import is_hidden
 from bot.files.attaching import count_files
 from bot.groups.cards import reports as cards
 from bot.groups.cards.news_requests import describe_silent_count, request_updates_button
@@ -113,7 +114,10 @@ def describe_report_status(tx: Transaction, group: Group, visit: Visit) -> Conte
         "due": format_local_short_day(due_at, visit.zone, l10n.language),
         "is_late": due_at < tx.now,
         # Whether the reader may write the report: as a lead, a co-lead, the focal point or a secretary.
-        "writes": visit.member is not None and bool(list_acting_roles(tx, group, visit.member)),
+        "writes": visit.member is not None
+        and bool(list_acting_roles(tx, group, visit.member))
+        and not is_hidden(tx, group),
+        "is_owed": not group.is_private,
     }
 
 
@@ -158,6 +162,12 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
             "Members will read this report in the briefing. The status, the summary, your request and your "
             "links will become public with the minutes. Updates are never made public."
         ),
+        "private_note": l10n.words(
+            "{group} is private, but all members can read its report. No updates are attached to it.",
+            group=group,
+        )
+        if group.is_private
+        else "",
         "has_draft": draft is not None,
         "updates": {str(update.id): _describe_update(tx, update, draft, l10n) for update in updates},
         "silent": describe_silent_count(len(audience.silent), l10n),

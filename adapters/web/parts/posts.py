@@ -20,6 +20,7 @@ from bot.domain.votes.remarks import Remark
 from bot.facts.people import describe_via
 from bot.files.attaching import count_files
 from bot.groups.cards import updates as cards
+from bot.groups.cards.replies import can_reply
 from bot.groups.cards.update_lists import fit_content
 from bot.ports import Transaction
 from bot.views import Element, Link, Prose, Text, plain
@@ -96,7 +97,6 @@ def describe_post(
 ) -> Content:
     """Returns who wrote an update and when, and what the reader can do with it."""
     l10n = visit.l10n
-    is_shown = update.withdrawn_at is None
     is_own = is_allowed(actor, Action.EDIT_UPDATE, Target(member_id=update.member_id))
     can_manage_group = is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id))
     has_max_files = is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MAX_ATTACHED_FILES
@@ -114,7 +114,7 @@ def describe_post(
         "number": update.id,
         "author": tx.people.member(update.member_id).name,
         "about": " · ".join(filter(None, details)),
-        "is_shown": is_shown,
+        "takes_replies": can_reply(tx, update),
         # A publication is the update that announces an output. It has no buttons to edit, withdraw or hide
         # it.
         "is_own": is_own and not update.is_publication,

@@ -45,7 +45,7 @@ from bot.votes.cards.remark_forms import build_reason_field
 from bot.votes.cards.remarks import render_doubts
 from bot.votes.cards.result_bars import render_running_tally
 from bot.votes.cards.results import render_outage_note
-from bot.votes.cards.rule_descriptions import describe_effect, describe_rule, describe_secrecy
+from bot.votes.cards.rule_descriptions import describe_effect, describe_readers, describe_rule
 from bot.votes.cards.version_files import render_file_hashes
 from bot.votes.cards.votes import describe_missing_votes
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn
@@ -166,7 +166,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "until": describe_deadline(tx, vote, l10n, time_left),
         "is_ending": ends_at - tx.now <= CLOSING_NOTICE_PERIOD,
         "soon": ends_at - tx.now < URGENCY_WINDOW,
-        "secrecy": describe_secrecy(vote.rule, l10n),
+        "secrecy": describe_readers(tx, vote, l10n),
         "rules": (*_render_rules(vote, turnout, visit), *render_file_hashes(tx, vote, l10n)),
         # An example of how to vote by typing a command.
         "typed": format_example_command(vote, l10n),

@@ -1,6 +1,6 @@
 """A call: an appointment of a group or of all members, with a link or a location.
 
-Unlike a meeting, a call has no agenda, sign-up or minutes.
+Unlike a meeting, a call has no agenda items, sign-up or minutes. Its agenda and its notes are updates.
 """
 
 from dataclasses import dataclass
@@ -71,9 +71,13 @@ class Call:
         """Whether it is neither over nor cancelled."""
         return self.cancelled_at is None and now < self.ends_at
 
+    def has_begun(self, now: datetime) -> bool:
+        """Whether people can join it, or could earlier."""
+        return self.starts_at - EARLY_JOIN_WINDOW <= now
+
     def is_live(self, now: datetime) -> bool:
         """Whether people can join it now."""
-        return self.is_ahead(now) and self.starts_at - EARLY_JOIN_WINDOW <= now
+        return self.is_ahead(now) and self.has_begun(now)
 
     def is_beginning(self, now: datetime) -> bool:
         """Whether it is time for the message that the call begins."""

@@ -63,6 +63,14 @@ ACTIVE_STATES = frozenset(
 WINDING_UP_STATES = frozenset({GroupState.CLOSING, GroupState.COMPLETING})
 FINAL_GROUP_STATES = frozenset({GroupState.COMPLETED, GroupState.CLOSED})
 ENDED_STATES = WINDING_UP_STATES | FINAL_GROUP_STATES
+PADLOCK = "🔒"
+
+
+class PrivacyQuestion(StrEnum):
+    """The state of the question whether an open group, whose channels are all private, should be private."""
+
+    ASKED = "asked"
+    ANSWERED = "answered"
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,8 +97,16 @@ class Group:
     state: GroupState
     founded_at: datetime
     """When it was first loaded or approved. Until it is approved, when it was proposed."""
-    is_private: bool = False
-    """Whether only its members read its content. Everybody sees its name, its purpose and its people."""
+    private_since: datetime | None = None
+    privacy_question: PrivacyQuestion | None = None
+
+    @property
+    def is_private(self) -> bool:
+        """Whether only its members read its content. Everybody sees its name, its purpose and its people."""
+        return self.private_since is not None
+
+    def was_private_at(self, at: datetime) -> bool:
+        return self.private_since is not None and self.private_since < at
 
     @property
     def kind(self) -> GroupKind:
@@ -116,9 +132,19 @@ class Group:
         name = self.name_in(language)
         return name[:1].upper() + name[1:]
 
+    def label_in(self, language: str) -> str:
+        """Returns the title with a padlock if the group is private, for headings and choices of groups."""
+        return f"{PADLOCK} {self.title_in(language)}" if self.is_private else self.title_in(language)
+
+
+def takes_members(group: Group) -> bool:
+    """Whether people can become ordinary members of the group, by joining or by being added."""
+    return group.kind in JOINABLE_KINDS and group.state in ACTIVE_STATES
+
 
 def can_be_joined(group: Group) -> bool:
-    return group.kind in JOINABLE_KINDS and group.state in ACTIVE_STATES
+    """Whether members can join the group by themselves."""
+    return takes_members(group) and not group.is_private
 
 
 def can_be_amended(group: Group) -> bool:

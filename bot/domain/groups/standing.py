@@ -28,8 +28,11 @@ class Standing(StrEnum):
 
 
 def has_standing(group: Group) -> bool:
-    """Whether organisations have a standing in this group. Only active working groups count it."""
-    return group.kind is GroupKind.WORKING and group.state in ACTIVE_STATES
+    """Whether organisations have a standing in this group. Only active working groups count it.
+
+    A private group does not, because its figures would show outsiders what happens in it.
+    """
+    return group.kind is GroupKind.WORKING and group.state in ACTIVE_STATES and not group.is_private
 
 
 class ActKind(StrEnum):

@@ -35,6 +35,22 @@ class UpdateKind(StrEnum):
     """
 
 
+class CallPart(StrEnum):
+    """What an update is to the call that it belongs to."""
+
+    AGENDA = "agenda"
+    NOTES = "notes"
+
+
+@dataclass(frozen=True, slots=True)
+class UpdateOrigin:
+    """The chat message in which an update was typed."""
+
+    message: str
+    is_copy: bool
+    """Whether it was not addressed to Plenary. The replies under it are then not shared."""
+
+
 class ReportState(StrEnum):
     ON_TRACK = "on-track"
     NEEDS_HELP = "needs-help"
@@ -83,6 +99,8 @@ class Update:
     """
     via: str | None = None
     """The name of the API token that posted it."""
+    call_id: int | None = None
+    call_part: CallPart | None = None
 
     @property
     def is_publication(self) -> bool:
@@ -158,8 +176,7 @@ class UpdateDraft:
     id: int
     member_id: int
     content: UpdateContent
-    origin: str | None = None
-    """The chat message in which it was typed."""
+    origin: UpdateOrigin | None = None
     update_id: int | None = None
     """The update that it has become, once it is posted."""
 

@@ -23,6 +23,10 @@ class ActionPoint:
     item_id: int | None = None
     """The agenda item during which it was assigned."""
     withdrawn_at: datetime | None = None
+    group_id: int | None = None
+    """The group within which it was assigned, or None if it is the whole community's."""
+    call_id: int | None = None
+    """The group's call from which it has come."""
 
     def is_overdue(self, now: datetime) -> bool:
         return self.done_at is None and self.due_at <= now

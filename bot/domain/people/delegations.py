@@ -9,12 +9,14 @@ for the plenary, and may appoint others for a single group. The organisations â€
 it as their parent, directly or indirectly.
 """
 
-from collections.abc import Collection, Iterable
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 from typing import NamedTuple
 
+from bot.domain.groups.groups import Role
+from bot.domain.groups.memberships import Membership
 from bot.domain.people.organisations import Organisation
 
 
@@ -163,6 +165,30 @@ def find_voting_units(
         return voter.appointed_rank is not Rank.DELEGATE, unit_letter, read_unit_id(voter.unit)
 
     return tuple(sorted(voters.values(), key=sort_key))
+
+
+def limit_to_group(
+    organisation_id: int,
+    group_id: int,
+    delegations: Collection[Delegation],
+    memberships: Sequence[Membership],
+) -> list[Delegation]:
+    """Returns who votes for an organisation in a private group, as delegations for that group.
+
+    Its delegate and its alternate keep their rank if they are in the group. If the delegate is not, the
+    longest-serving representative takes that place. `memberships` are those of the organisation's people who
+    may vote in the group, oldest first.
+    """
+    member_ids = {membership.member_id for membership in memberships}
+    for_group = [d for d in delegations if d.group_id == group_id]
+    appointed = for_group or [d for d in delegations if d.group_id is None]
+    inside = [replace(d, group_id=group_id) for d in appointed if d.member_id in member_ids]
+    longest_serving = next((m for m in memberships if m.role is Role.REPRESENTATIVE), None)
+    if longest_serving is None or any(d.rank is Rank.DELEGATE for d in inside):
+        return inside
+    member_id = longest_serving.member_id
+    substitute = Delegation(0, organisation_id, member_id, Rank.DELEGATE, group_id, longest_serving.since)
+    return [substitute, *(d for d in inside if d.member_id != member_id)]
 
 
 def list_voting_positions(

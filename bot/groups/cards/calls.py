@@ -20,6 +20,7 @@ from bot.facts.calendar_buttons import add_to_calendar_button
 from bot.facts.calls import is_for_everybody, list_call_group_ids
 from bot.facts.groups import list_lead_ids
 from bot.groups.cards import call_titles
+from bot.groups.cards.call_papers import call_details_button, quote_agenda
 from bot.groups.cards.call_titles import format_call_title
 from bot.notifications.audience import list_group_member_ids
 from bot.notifications.notification import Notification, RenderContext
@@ -31,6 +32,7 @@ from bot.views import (
     Actions,
     Button,
     Card,
+    Element,
     Link,
     Spans,
     Strong,
@@ -233,7 +235,7 @@ def choose_absence_button(
 
 
 def render_call(
-    tx: Transaction, call: Call, l10n: Localizer, *extra_lines: Text | None, reader: Member | None = None
+    tx: Transaction, call: Call, l10n: Localizer, *extra_lines: Element | None, reader: Member | None = None
 ) -> Card:
     """Renders a call as it is now: upcoming, live, ended or cancelled."""
     lines = [describe_call(drop_topic_if_in_title(tx, call), l10n), *extra_lines]
@@ -283,10 +285,13 @@ def render_call_start(
             toggle_reminders_button(tx, call.group_id, reader, l10n),
         ]
     buttons = tuple(button for button in candidates if button)
+    agenda = quote_agenda(tx, call, l10n)
+    agenda_buttons = [call_details_button(call.id, l10n)] if agenda else []
     return l10n.card(
         title,
         details,
-        Actions(buttons),
+        *agenda,
+        Actions((*buttons, *agenda_buttons)),
         l10n.text("You have been marked as present.", Style.MUTED) if is_present else None,
     )
 
@@ -371,6 +376,9 @@ class CallNotification(Notification):
     """The base class of private messages about one call."""
 
     call_id: int
+
+    def is_subject_hidden(self, tx: Transaction) -> bool:
+        return tx.calls.get(self.call_id) is None
 
     def name_topic(self, ctx: RenderContext) -> str:
         return name_call_topic(ctx, self.call_id)

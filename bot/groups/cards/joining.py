@@ -79,7 +79,7 @@ def render_group_choice(
         purpose = l10n.prose(escape_plain_text(find_purpose(tx, group, l10n)))
         excerpt = purpose.excerpt(MAX_PURPOSE_EXCERPT_LENGTH)
         description = l10n.words("you are a member") if group.id in own_group_ids else excerpt
-        title = Strong(group.title_in(l10n.language))
+        title = Strong(group.label_in(l10n.language))
         yield l10n.paragraph(title, " · ", description) if description else l10n.paragraph(title)
         yield Actions((join_or_view_button(group, own_group_ids, l10n),))
     if other_groups := groups[MAX_DESCRIBED_GROUPS:]:

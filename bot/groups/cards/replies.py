@@ -16,6 +16,8 @@ from bot.domain.policy import Action, Actor
 from bot.domain.votes.remarks import MAX_REMARK_LENGTH, Remark, RemarkKind
 from bot.facts.groups import list_lead_ids
 from bot.facts.people import name_organisation
+from bot.facts.privacy import is_hidden
+from bot.groups.cards.privacy import describe_reply_readers
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Redraw
 from bot.phrases import Localizer, gettext_noop
@@ -47,6 +49,11 @@ REPLY_COMMAND = "reply update"
 QUOTE_LENGTH = 60
 """How many characters of an update are quoted, to remind people which one is meant."""
 MAX_REPLIES_PER_MESSAGE = 5
+
+
+def can_reply(tx: Transaction, update: Update) -> bool:
+    """Whether the viewer can reply. Outsiders read a private group's reports and outputs, but cannot."""
+    return update.withdrawn_at is None and not is_hidden(tx, tx.groups.get(update.group_id))
 
 
 def reply_button(update: Update, l10n: Localizer) -> Button:
@@ -135,7 +142,7 @@ def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Loca
 
 
 def build_reply_form(tx: Transaction, update: Update, l10n: Localizer, initial_text: str = "") -> Form:
-    hint = l10n.words("All members will see your reply and your name.")
+    hint = describe_reply_readers(tx.groups.get(update.group_id), l10n)
     limit = MAX_REMARK_LENGTH[RemarkKind.COMMENT]
     # `shaped` means that the text is Markdown.
     field = Paragraph("text", l10n.words("Your reply"), initial_text, hint, limit=limit, shaped=True)
@@ -147,12 +154,20 @@ def build_reply_form(tx: Transaction, update: Update, l10n: Localizer, initial_t
     return Form(l10n.words("Reply"), REPLY_COMMAND, (field,), submit, l10n.language, args, intro)
 
 
-def render_thread_note(update: Update, l10n: Localizer) -> Card:
+def render_thread_note(tx: Transaction, update: Update, l10n: Localizer) -> Card:
     """Renders the note that Plenary posts once in each thread of an update: whether replies are shared."""
-    if update.withdrawn_at is not None:
+    group = tx.groups.get(update.group_id)
+    if update.withdrawn_at is not None or is_hidden(tx, group):
         return l10n.card(
             l10n.words("This thread is closed"),
             l10n.text("New replies in this thread will not be shared outside this channel."),
+        )
+    if group.is_private:
+        return l10n.card(
+            l10n.words("Replies in this thread are shared with {group}", group=group),
+            l10n.text(
+                "Replies from the group’s members are also visible to its members outside this channel."
+            ),
         )
     return l10n.card(
         l10n.words("Replies in this thread are shared with all members"),
@@ -263,7 +278,10 @@ class ReplyHidden(Notification):
 
 
 class ReplyNotShared(Notification):
-    """Tells an unconfirmed person that their reply in a thread is not shared outside it."""
+    """Tells a person that their reply in a thread is not shared outside it.
+
+    They are not confirmed yet, or are not in the private group that the thread belongs to.
+    """
 
     name = "reply-unconfirmed"
     topic = gettext_noop("Your reply is only visible in the thread where you posted it")

@@ -23,7 +23,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import MAX_ADVANCE, MAX_UNANSWERED_REMINDERS, Deadline
 from bot.facts import reports
-from bot.facts.groups import list_acting_roles, list_reporting_groups
+from bot.facts.groups import list_acting_roles, list_groups_owing_reports
 from bot.facts.meetings import (
     build_deadline,
     find_coming_meeting,
@@ -33,6 +33,7 @@ from bot.facts.meetings import (
     list_coming_meetings,
 )
 from bot.groups.cards.news_requests import request_updates_button
+from bot.groups.cards.privacy import render_common_note
 from bot.groups.cards.reports import (
     describe_activity_counts,
     name_start_month,
@@ -70,7 +71,7 @@ class ReportReminder(GroupLeadReminder):
         """
         for meeting in list_coming_meetings(tx):
             deadline = build_deadline(tx, meeting, cls.name)
-            yield from (replace(deadline, subject_id=group.id) for group in list_reporting_groups(tx))
+            yield from (replace(deadline, subject_id=group.id) for group in list_groups_owing_reports(tx))
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
@@ -254,6 +255,7 @@ def render_report_preview(draft: UpdateDraft, group: Group, l10n: Localizer, *, 
     card = l10n.card(
         l10n.words("Use this text for {group}’s report?", group=group),
         l10n.prose(draft.text),
+        render_common_note(group, l10n),
         l10n.button("Finish report", "report-from", group.slug, draft_id, style=Style.PRIMARY, form=True),
         l10n.button("Post as update", "post-update", draft_id, group.slug) if can_post else None,
     )

@@ -108,7 +108,7 @@ class OrganisationUnrepresented(GroupOrganisationNotice):
         removal_at = _find_removal_time(tx, group, organisation.id)
         names = {"organisation": organisation.name, "group": group.name_in(l10n.language)}
         buttons = [l10n.button("View {group}", "show", group.slug, group=group)]
-        if ctx.reader.organisation_id == organisation.id:
+        if ctx.reader.organisation_id == organisation.id and not group.is_private:
             join_button = l10n.button("Represent this organisation", "join", group.slug, style=Style.PRIMARY)
             buttons.insert(0, join_button)
         if removal_at is None:

@@ -10,7 +10,7 @@ from dataclasses import replace
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
 from bot.domain.text_limits import MAX_TEXT_LENGTH
-from bot.groups.cards.replies import reply_button, show_replies_button
+from bot.groups.cards.replies import can_reply, reply_button, show_replies_button
 from bot.groups.cards.updates import cut_content, read_more_button, render_author, render_list_entry
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -93,6 +93,8 @@ def render_update_list(
         body += [author, *fitted_content]
         if update.withdrawn_at is None:
             buttons = _list_reply_buttons(update, reply_counts[update.id], l10n, shows_count=counts_replies)
+            if not can_reply(tx, update):
+                buttons = []
             is_cut = fitted_content != content
             if is_cut or update.is_report:  # a list never shows a whole report
                 buttons.append(read_more_button(update, l10n))

@@ -37,7 +37,7 @@ def render_preview(
         edit_button = None if draft.is_question else l10n.button("Edit", "edit-preview", *args, form=True)
         card = l10n.card(title, text, Button(label, command, args, Style.PRIMARY), edit_button, *extras)
     else:
-        buttons = (Button(g.name_in(l10n.language), command, (draft_id, g.slug)) for g in groups)
+        buttons = (Button(g.label_in(l10n.language), command, (draft_id, g.slug)) for g in groups)
         menu_label = l10n.words("Choose a group") if len(groups) > MAX_GROUP_BUTTONS else ""
         notes = [part for part in extras if isinstance(part, Text)]
         other_buttons = [part for part in extras if isinstance(part, Button)]

@@ -40,7 +40,7 @@ def _list_audience_groups(ctx: Context) -> list[Group]:
 def _list_audience_options(ctx: Context) -> list[tuple[str, str]]:
     everybody_label = ctx.l10n.words("All members")
     return [
-        (group.slug, everybody_label if group.kind is GroupKind.PLENARY else group.title_in(ctx.language))
+        (group.slug, everybody_label if group.kind is GroupKind.PLENARY else group.label_in(ctx.language))
         for group in _list_audience_groups(ctx)
     ]
 

@@ -15,6 +15,7 @@ from bot.commands.registry import Router
 from bot.domain.groups.call_series import Series, keep_next_of_series
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
+from bot.domain.groups.updates import CallPart
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.calls import is_for_everybody, list_call_group_ids
@@ -32,6 +33,7 @@ from bot.groups.call_requests import (
 from bot.groups.cards import call_titles
 from bot.groups.cards import calls as cards
 from bot.groups.cards.call_attendance import describe_expected_count, render_expected_people
+from bot.groups.cards.call_papers import call_details_button
 from bot.groups.cards.call_series import render_pattern, see_calls_button
 from bot.groups.cards.call_titles import format_call_title
 from bot.groups.forms import list_managed_group_options
@@ -132,6 +134,8 @@ def _render_calls(ctx: Context, calls: Sequence[Call], *, is_single_group: bool)
         if call.group_id in own_group_ids and cards.list_host_ids(ctx.tx, call, ctx.member.id):
             apology_button = cards.absence_button(call, l10n, is_absent=call.id in declined_call_ids)
         attendee_buttons = cards.list_call_buttons(call, ctx.now, l10n, apology_button)
+        if _has_details(ctx, call):
+            attendee_buttons.append(call_details_button(call.id, l10n))
         yield Actions((*attendee_buttons, *list_call_edit_buttons(ctx, call)))
         # The list for a single group has one button for its reminders at the end instead.
         if not is_single_group and ctx.tx.calls.is_muted(call.group_id, ctx.member.id):
@@ -141,6 +145,12 @@ def _render_calls(ctx: Context, calls: Sequence[Call], *, is_single_group: bool)
         if call.series_id and call.series_id in unshown_series:
             series = unshown_series.pop(call.series_id)
             yield from _render_series(ctx, series, call, is_single_group=is_single_group)
+
+
+def _has_details(ctx: Context, call: Call) -> bool:
+    """Whether the page of an upcoming call has more than this list: an agenda, or open action items."""
+    has_actions = any(action.group_id == call.group_id for action in ctx.tx.actions.list_open())
+    return has_actions or ctx.tx.updates.find_of_call(call.id, CallPart.AGENDA) is not None
 
 
 def _render_call_description(ctx: Context, call: Call, *, is_first: bool) -> Iterator[Element]:

@@ -22,14 +22,15 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.refusal import Refusal, command_hint, phrase
+from bot.domain.refusal import NotAllowed, Refusal, command_hint, phrase
 from bot.domain.spelling import fold_text, read_number
 from bot.facts.channels import warn_if_private
 from bot.facts.groups import list_lead_ids
 from bot.facts.prompts import list_secretary_ids
-from bot.groups import channel_requests
+from bot.groups import channel_privacy, channel_requests
 from bot.groups.channel_requests import ChannelAllowed, ChannelRequest, ChannelRequested
 from bot.ports.people import Conversation
+from bot.privacy import channels as links
 from bot.requests import Args, Reply
 from bot.views import Form, Strong
 
@@ -48,6 +49,8 @@ LANGUAGES_PARAM = Param(
 CHANNEL_PARAM = Param("channel", Takes.NUMBER, "Channel", optional=True, typed_only=True, is_unlisted=True)
 """The channel's id in the database. Buttons carry it, because they may be pressed somewhere else."""
 MAX_CHANNEL_NAME_LENGTH = 40
+IS_PRIVATE_FIELD = "is-private"
+"""The hidden field of *Send request* that says that the channel is private. It may be pressed elsewhere."""
 
 
 def _read_saved_channel(ctx: Context) -> StoredValues | None:
@@ -75,6 +78,20 @@ def _require_channel(ctx: Context) -> None:
         )
 
 
+def _require_may_link_here(ctx: Context) -> None:
+    _require_channel(ctx)
+    group = ctx.group()
+    if group.is_private and group.id not in ctx.actor.leads:
+        raise _build_private_link_refusal(ctx)
+
+
+def _build_private_link_refusal(ctx: Context) -> Refusal:
+    return NotAllowed(
+        "{group} is a private group. Only a lead who is in a private channel can link it there.",
+        group=ctx.group(),
+    )
+
+
 def _add_request_button(ctx: Context, refusal: Refusal) -> Refusal:
     """Adds the button *Send request* to the refusal for a member who may not link the channel.
 
@@ -83,10 +100,17 @@ def _add_request_button(ctx: Context, refusal: Refusal) -> Refusal:
     conversation = ctx.request.conversation
     if conversation.personal or not ctx.is_allowed(Action.TAKE_PART):
         return refusal
+    if "group" in ctx.values and ctx.group().is_private:
+        return _build_private_link_refusal(ctx)
     is_already_linked = "group" in ctx.values and ctx.followed_group() == ctx.group()
     if is_already_linked:
         return refusal
-    values = {**ctx.raw_values, "channel": conversation.id, "name": ctx.request.channel_name}
+    values = {
+        **ctx.raw_values,
+        "channel": conversation.id,
+        "name": ctx.request.channel_name,
+        IS_PRIVATE_FIELD: "yes" if ctx.request.channel.is_private else "",
+    }
     given_values = {name: value for name, value in values.items() if value}
     return refusal.offer("Send request", "ask-channel", *Args.from_names(given_values).to_button())
 
@@ -100,15 +124,19 @@ def _add_request_button(ctx: Context, refusal: Refusal) -> Refusal:
     title="Link group to channel",
     submit="Link to this channel",
     stored=_read_saved_channel,
-    requires=_require_channel,
+    requires=_require_may_link_here,
     # `helps` improves the refusal for a sender who lacks the permission.
     helps=_add_request_button,
+    asks_platform=True,
 )
 def link_channel(ctx: Context) -> Reply:
     group = ctx.group()
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
     previous_group = ctx.followed_group()
-    _store_link(ctx, conversation.id, _choose_languages(ctx, conversation))
+    languages = _choose_languages(ctx, conversation)
+    if conversation.follows != group.id:
+        _confirm_readers(ctx)
+    _store_link(ctx, conversation, languages)
     unlinked_note = None
     if previous_group and previous_group.id != group.id:
         unlinked_note = ctx.l10n.text(
@@ -127,15 +155,25 @@ def link_channel(ctx: Context) -> Reply:
     return Reply(reply.view, public=True)
 
 
-def _store_link(ctx: Context, channel_id: int, languages: tuple[str, ...]) -> None:
+def _confirm_readers(ctx: Context) -> None:
+    """Asks first if the group is private, or if only the channel is."""
+    group = ctx.group()
+    if group.is_private:
+        channel_privacy.require_private_channel(ctx, group)
+        channel_privacy.confirm_private_link(ctx, group, yes=ctx.l10n.words("Link to this channel"))
+    elif ctx.request.channel.is_private:
+        channel_privacy.confirm_sharing(ctx, group)
+
+
+def _store_link(ctx: Context, channel: Conversation, languages: tuple[str, ...]) -> None:
     """Links the channel to the named group.
 
-    A private channel gets a warning that all members can read what its people post to the group.
+    If that is open, a private channel gets a warning that all members can read what its people post to it.
     """
     group = ctx.group()
-    ctx.tx.conversations.follow(channel_id, group.id, languages)
-    ctx.log("followed", Key.GROUP.of(group.id), conversation=channel_id)
-    warn_if_private(ctx.tx, channel_id, group.id)
+    links.link_channel(ctx.tx, channel, group, languages)
+    ctx.log("followed", Key.GROUP.of(group.id), conversation=channel.id)
+    warn_if_private(ctx.tx, channel.id, group.id)
 
 
 def _choose_languages(ctx: Context, channel: Conversation) -> tuple[str, ...]:
@@ -174,7 +212,9 @@ def _require_requested_channel(ctx: Context) -> Conversation:
     return channel
 
 
-def _require_channel_if_in_private(ctx: Context) -> None:
+def _require_can_ask(ctx: Context) -> None:
+    if ctx.group().is_private:
+        raise _build_private_link_refusal(ctx)
     if ctx.request.conversation.personal:
         _require_requested_channel(ctx)
 
@@ -203,7 +243,8 @@ def _build_request_form(ctx: Context, values: Mapping[str, str]) -> Form:
     submit="Send request",
     form=_build_request_form,
     never_asks=True,
-    requires=_require_channel_if_in_private,
+    requires=_require_can_ask,
+    asks_platform=True,
 )
 def request_channel_link(ctx: Context) -> Reply:
     """Sends the request to the group's leads, or to the secretariat if it has none."""
@@ -211,6 +252,8 @@ def request_channel_link(ctx: Context) -> Reply:
     channel = _require_requested_channel(ctx)
     if channel.follows == group.id:
         return ctx.show(ctx.l10n.words("This channel is already linked to {group}", group=group))
+    if ctx.request.channel.is_private or IS_PRIVATE_FIELD in ctx.request.args.by_name:
+        channel_privacy.confirm_sharing(ctx, group)
     channel_name = ctx.l10n.excerpt(ctx.request.channel_name or ctx.text("name"), MAX_CHANNEL_NAME_LENGTH)
     request = ChannelRequest(channel.id, ctx.identity.id, _choose_languages(ctx, channel), channel_name)
     approver_ids = sorted(list_lead_ids(ctx.tx, group.id) or list_secretary_ids(ctx.tx))
@@ -261,7 +304,7 @@ def approve_channel_link(ctx: Context) -> Reply:
     request_notification = ChannelRequested.from_prompt(prompt)
     approval = ChannelAllowed(group.id, request_notification.request)
     if channel.follows != group.id:
-        _store_link(ctx, channel.id, request_notification.request.languages)
+        _store_link(ctx, channel, request_notification.request.languages)
         requester = expect(request_notification.find_asker(ctx.tx, prompt.deadline))
         approval.send(ctx.tx, [requester.id], key=request_notification.build_answer_key(prompt.deadline))
     return Reply(expect(approval.render_card(ctx.tx, ctx.l10n)))
@@ -283,12 +326,16 @@ def _require_followed(ctx: Context) -> None:
     title="Unlink a group",
     submit="Unlink from channel",
     requires=_require_followed,
+    admits_outsiders=True,
 )
 def unlink_channel(ctx: Context) -> Reply:
-    """Stops posting the group's messages in the channel. Those already posted are still kept up to date."""
+    """Stops posting the group's messages in the channel.
+
+    Those already posted are still kept up to date. Those of a private group say that they are gone.
+    """
     group = ctx.group()
     conversation = expect(_find_channel(ctx))
-    ctx.tx.conversations.follow(conversation.id, group_id=None, languages=())
+    links.unlink_channel(ctx.tx, conversation)
     if conversation.key != ctx.request.conversation:
         return ctx.show(ctx.l10n.words("The channel is no longer linked to {group}", group=group))
     return ctx.done(

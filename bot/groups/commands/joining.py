@@ -32,6 +32,7 @@ from bot.domain.groups.groups import (
     Role,
     can_be_joined,
     require_active,
+    takes_members,
 )
 from bot.domain.groups.memberships import find_represented_organisations
 from bot.domain.policy import Action
@@ -39,9 +40,11 @@ from bot.domain.refusal import Refusal
 from bot.facts.groups import list_held_roles
 from bot.facts.organisations import has_organisations
 from bot.facts.people import find_claim
+from bot.facts.privacy import is_hidden
 from bot.groups.cards import joining as cards
 from bot.groups.cards.lookalikes import render_lookalike_question
 from bot.groups.cards.overview import name_group_kind, render_purpose, render_unrepresented_warnings
+from bot.groups.cards.privacy import render_from_outside
 from bot.groups.commands.groups import new_group_buttons
 from bot.groups.roles import change_roles, plan_role_change
 from bot.requests import Reply
@@ -62,13 +65,14 @@ router = Router()
 def list_groups(ctx: Context) -> Reply:
     """Lists the groups.
 
-    The short answer in a chat has only the groups that can be joined. The full one is a table of all groups,
+    The short answer in a chat has only the groups that take members. The full one is a table of all groups,
     including permanent bodies and closed groups.
     """
     own_group_ids = list_own_group_ids(ctx)
     groups = ctx.tx.groups.all()
-    open_groups = cards.list_open_groups(ctx.tx, own_group_ids) if ctx.is_brief else []
-    if open_groups:
+    open_groups = cards.list_open_groups(ctx.tx, own_group_ids)
+    open_groups += (group for group in groups if takes_members(group) and group not in open_groups)  # private
+    if open_groups and ctx.is_brief:
         return ctx.done(
             "Working groups",
             *cards.render_group_choice(ctx.tx, open_groups, own_group_ids, ctx.l10n),
@@ -106,7 +110,7 @@ def _build_table(ctx: Context, own_group_ids: Collection[int]) -> Table:
     )
     rows = (
         (
-            group.name_in(ctx.language),
+            group.label_in(l10n.language) if group.is_private else group.name_in(ctx.language),
             name_group_kind(group, l10n),
             l10n.name("group state", group.state.value),
             _format_organisation_count(ctx, group),
@@ -120,6 +124,8 @@ def _build_table(ctx: Context, own_group_ids: Collection[int]) -> Table:
 
 def _require_joinable(ctx: Context) -> None:
     group = ctx.group()
+    if group.is_private:  # the handler says whom to ask
+        return
     if group.kind not in JOINABLE_KINDS:
         raise Refusal(
             "You cannot join {group} because its members are appointed or elected.", group=group
@@ -148,11 +154,14 @@ def _require_joinable(ctx: Context) -> None:
     submit="Join group",
     never_asks=True,
     requires=_require_joinable,
+    admits_outsiders=True,
 )
 def join(ctx: Context) -> Reply:
     """Adds the sender to a group. If they have no confirmed organisation, it stores their request to join."""
     group = ctx.group()
     role = _read_role(ctx)
+    if group.is_private:
+        return _explain_private_group(ctx, group)
     # The sender sees this question only if the parser has guessed the command.
     ctx.propose(
         ctx.l10n.words("Join {group}?", group=group),
@@ -172,9 +181,23 @@ def join(ctx: Context) -> Reply:
     if change.changed:
         change_roles(ctx.tx, group, [change], ctx.member.id)
     elif OFFICE_ROLES.isdisjoint(change.before):  # a lead may be in it without having joined
-        refusal = Refusal("You are already a member of {group}.", group=group)
-        raise refusal.offer("View group", "show", group.slug)
+        raise _build_member_refusal(group)
     return Reply(cards.render_welcome(ctx.tx, group, ctx.member, ctx.l10n))
+
+
+def _build_member_refusal(group: Group) -> Refusal:
+    refusal = Refusal("You are already a member of {group}.", group=group)
+    return refusal.offer("View group", "show", group.slug)
+
+
+def _explain_private_group(ctx: Context, group: Group) -> Reply:
+    """Names the lead, who can add the sender. A newcomer sees no names."""
+    if not is_hidden(ctx.tx, group):
+        raise _build_member_refusal(group)
+    if not ctx.is_allowed(Action.SEE):
+        refusal = Refusal("{group} is a private group. Only its leads can add people.", group=group)
+        raise refusal.offer("See groups", "groups")
+    return Reply(render_from_outside(ctx.tx, group, ctx.l10n))
 
 
 def _join_as_observer_button(ctx: Context, group: Group) -> Button | None:
@@ -227,6 +250,7 @@ def _read_role(ctx: Context) -> Role:
     ),
     submit="Leave group",
     never_asks=True,
+    admits_outsiders=True,
 )
 def leave(ctx: Context) -> Reply:
     """Ends the sender's membership of a group, or cancels their request to join it.
@@ -246,7 +270,9 @@ def leave(ctx: Context) -> Reply:
     roles = list_held_roles(ctx.tx, group.id, ctx.member.id)
     if not roles:
         raise Refusal("You are not a member of {group}.", group=group)
-    if appointed_roles := [role for role in roles if role in _APPOINTED_ROLES]:
+    if group.is_private:
+        _confirm_leaving_private(ctx, group)
+    elif appointed_roles := [role for role in roles if role in _APPOINTED_ROLES]:
         _confirm_leaving(ctx, group, appointed_roles)
     removal = plan_role_change(ctx.tx, group, ctx.member, role=None)
     # The result has the sender's membership if they were their organisation's last representative here.
@@ -260,6 +286,17 @@ def leave(ctx: Context) -> Reply:
 
 _APPOINTED_ROLES = OFFICE_ROLES | {Role.GUEST}
 """Roles that somebody else assigns, so that a member does not get them back by joining again."""
+
+
+def _confirm_leaving_private(ctx: Context, group: Group) -> None:
+    ctx.confirm(
+        ctx.l10n.words("Leave {group}?", group=group),
+        ctx.l10n.text(
+            "This group is private. You will no longer be able to read it, and you cannot rejoin by yourself."
+        ),
+        yes=ctx.l10n.words("Leave group"),
+        erases=True,
+    )
 
 
 def _confirm_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> None:

@@ -32,9 +32,10 @@ from bot.domain.refusal import Refusal, phrase
 from bot.facts.groups import list_lead_ids, list_outdated_groups, read_group_lifecycle
 from bot.facts.usage import uses_mandates
 from bot.groups.cards import lifecycle, mandates
+from bot.groups.cards.privacy import render_common_note
 from bot.groups.decisions import DECISION_PARAM, read_decision, read_long_text
 from bot.groups.forms import build_group_form
-from bot.groups.lifecycle import change_group_state, plan_next_step
+from bot.groups.lifecycle import change_group_state, has_live_vote, plan_next_step
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Element, Form
@@ -189,6 +190,7 @@ def _require_possible_step(ctx: Context) -> None:
     submit="Change status",
     form=_build_step_form,
     requires=_require_possible_step,
+    admits_outsiders=True,
 )
 def change_group(ctx: Context) -> Reply:
     move = _read_move(ctx)
@@ -266,7 +268,7 @@ def _end_group(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if _is_formal(ctx, group) and not (ctx.text("decision") and is_explained):
         return _ask_for_missing_values(ctx)
     pending_state = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
-    state = pending_state if ctx.tx.votes.list_live_in_group(group.id) else FINAL_STATE_AFTER[pending_state]
+    state = pending_state if has_live_vote(ctx.tx, group.id) else FINAL_STATE_AFTER[pending_state]
     decision = read_decision(ctx, group)
     if report:  # a reason only explains why there is no report
         reason = ""
@@ -276,6 +278,7 @@ def _end_group(ctx: Context, group: Group, move: GroupMove) -> Reply:
     ctx.confirm(
         ctx.l10n.words("Wind up {group}?", group=group),
         *describe_values(ctx, {"decision": decision, "report": report, "reason": reason}),
+        render_common_note(group, ctx.l10n) if report else None,
         ctx.l10n.text("You cannot undo this."),
         yes=submit_label,
         erases=True,

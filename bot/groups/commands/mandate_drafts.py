@@ -157,6 +157,7 @@ def _require_amendable(ctx: Context) -> None:
     stored=_read_saved_mandate,
     form=_build_draft_form,
     requires=_require_amendable,
+    admits_outsiders=True,
 )
 def amend_mandate(ctx: Context) -> Reply:
     """Saves a draft of the mandate, or a translation in that draft.
@@ -318,6 +319,7 @@ def _require_adoptable_draft(ctx: Context) -> None:
     submit="Adopt mandate",
     form=_build_adoption_form,
     requires=_require_adoptable_draft,
+    admits_outsiders=True,
 )
 def adopt_mandate(ctx: Context) -> Reply:
     """Makes the draft the current mandate. The earlier version stays readable, and keeps its endorsement."""

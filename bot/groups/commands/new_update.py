@@ -49,16 +49,13 @@ from bot.groups.destinations import (
     require_destination,
     require_postable_group,
 )
-from bot.groups.previews import choose_group, list_further_groups, preview_text, show_draft
+from bot.groups.previews import DRAFT_FIELD, choose_group, list_further_groups, preview_text, show_draft
 from bot.groups.unposted import UNPOSTED_REMINDER_DELAY
 from bot.requests import Reply
 from bot.views import Button, Form, Style, Text
 from bot.votes.cards import endorsements
 
 router = Router()
-
-DRAFT_FIELD = "draft"
-"""The form's hidden field with the id of the draft that is being edited."""
 
 
 def list_objective_options(ctx: Context, group: Group | None) -> list[tuple[str, str]]:
@@ -92,7 +89,7 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Builds the form for a new update. It offers objectives if the group has any."""
     group = find_group(values.get("group", "").split(), ctx.tx.groups.all()).group
     groups = (*list_sender_groups(ctx), *list_destinations(ctx, group))
-    titles_by_slug = {option.slug: option.title_in(ctx.language) for option in groups}
+    titles_by_slug = {option.slug: option.label_in(ctx.language) for option in groups}
     group_param = replace(OWN_GROUP_PARAM, options=lambda _: [*titles_by_slug.items()])
     objectives = list_objective_options(ctx, group)
     objective_param = replace(OBJECTIVE_PARAM, options=lambda _: objectives)
@@ -192,7 +189,7 @@ def post_text(ctx: Context, group: Group, raw_content: UpdateContent, draft: Upd
         return show_posted_update(ctx, empty_report)
     require_postable_group(ctx, group)
     # Store the origin, so that later edits of the chat message find the update.
-    origin = draft.origin if draft else (ctx.request.origin or None)
+    origin = draft.origin if draft else publishing.find_origin(ctx)
     update = publishing.post_update(ctx, group, content, origin)
     next_group_offer = None
     if draft:

@@ -26,6 +26,7 @@ from bot.groups.commands.new_update import (
 )
 from bot.groups.destinations import require_destination
 from bot.groups.previews import preview_text
+from bot.groups.publishing import find_origin
 from bot.requests import Reply
 
 router = Router()
@@ -109,7 +110,7 @@ def _ask_author_to_post(ctx: Context, author: Member, posted_update: Update | No
             )
         )
     content = UpdateContent(check_text(ctx.text("text")), file_ids=list_offered_ids(ctx))
-    draft = ctx.tx.update_drafts.add(author.id, content, ctx.request.origin)
+    draft = ctx.tx.update_drafts.add(author.id, content, find_origin(ctx))
     suggest_draft(ctx.tx, draft, ctx.followed_group(), ctx.member)
     return ctx.show(
         ctx.l10n.words("I will ask {person} to post this message as an update", person=author.name),

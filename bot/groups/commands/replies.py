@@ -17,10 +17,12 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.remarks import Remark
+from bot.facts.privacy import refuse_outsider
 from bot.groups import replies
 from bot.groups.cards import replies as cards
+from bot.groups.cards.privacy import describe_reply_readers
 from bot.requests import Reply
-from bot.views import Form
+from bot.views import Form, Style
 from bot.votes.cards.remarks import render_remark_buttons, render_remark_text, render_unavailable_reply
 from bot.votes.commands.remarks import REMARK_TEXT_PARAM
 
@@ -50,6 +52,7 @@ def _require_can_reply(ctx: Context) -> Update:
     """Returns the named update. Refuses if the sender may not reply, or if it was withdrawn."""
     ctx.authorise(Action.COMMENT, replies.build_reply_target(ctx))
     update = _require_update(ctx)
+    refuse_outsider(ctx.tx, ctx.tx.groups.get(update.group_id))  # all members can read a report
     if update.withdrawn_at is not None:
         refusal = Refusal("This post is no longer available, so you cannot reply to it.")
         raise refusal.offer("Read updates", "updates")
@@ -94,7 +97,7 @@ def reply_to_update(ctx: Context) -> Reply:
         l10n.words("Post this reply?"),
         cards.render_about_line(ctx.tx, update, l10n),
         l10n.prose(text),
-        ctx.muted("All members will see your reply and your name."),
+        l10n.paragraph(describe_reply_readers(ctx.tx.groups.get(update.group_id), l10n), style=Style.MUTED),
         yes=l10n.words("Post reply"),
     )
     reply = replies.add_reply(ctx, update, text)
@@ -149,6 +152,7 @@ def list_replies(ctx: Context) -> Reply:
     update = _require_update(ctx)
     if update.withdrawn_at is not None:
         return _show_unavailable(ctx)
+    refuse_outsider(ctx.tx, ctx.tx.groups.get(update.group_id))
     before_id = ctx.number("before")
     matching_replies = [
         reply for reply in ctx.tx.remarks.of_update(update.id) if not before_id or reply.id < before_id

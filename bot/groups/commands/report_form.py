@@ -227,6 +227,12 @@ def _render_saved_notes(ctx: Context, saved: SavedReport | None, *, has_text: bo
 
 def _render_attached_note(ctx: Context, meeting: Meeting, values: Mapping[str, str]) -> Text:
     l10n = ctx.l10n
+    if ctx.group().is_private:
+        return l10n.text(
+            "{group} is private, but all members can read its report. No updates are attached to it.",
+            Style.NOTICE,
+            group=ctx.group(),
+        )
     left_out = values.get(LEFT_OUT_FIELD, "").split(",")
     attached_count = sum(
         str(update.id) not in left_out for update in list_attachable_updates(ctx.tx, ctx.group(), meeting)

@@ -24,11 +24,12 @@ from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_text
 from bot.facts.groups import list_acting_roles, list_reporting_groups
 from bot.facts.meetings import list_coming_meetings
+from bot.facts.privacy import is_hidden, refuse_outsider
 from bot.facts.reports import accepts_reports
 from bot.files.attaching import list_attached_ids, list_offered_ids
 from bot.groups import report_drafts, reporting
 from bot.groups.cards import report_messages
-from bot.groups.cards.replies import reply_button
+from bot.groups.cards.replies import can_reply, reply_button
 from bot.groups.cards.reports import name_report_state, render_copy_warning, render_saved_report
 from bot.groups.cards.update_lists import MAX_LIST_WEIGHT, weigh_in_chat
 from bot.groups.cards.updates import read_more_button, render_update
@@ -41,6 +42,7 @@ from bot.groups.commands.new_update import (
 )
 from bot.groups.destinations import list_sender_groups
 from bot.groups.forms import find_named_group
+from bot.groups.publishing import find_origin
 from bot.requests import Reply
 from bot.views import Actions, Button, Card, Form
 
@@ -54,7 +56,9 @@ def _list_reportable_groups(ctx: Context) -> list[Group]:
     (`OFFICE_ROLES`) come first.
     """
     groups = [
-        group for group in list_reporting_groups(ctx.tx) if list_acting_roles(ctx.tx, group, ctx.member)
+        group
+        for group in list_reporting_groups(ctx.tx)
+        if list_acting_roles(ctx.tx, group, ctx.member) and not is_hidden(ctx.tx, group)
     ]
     return sorted(
         groups, key=lambda group: OFFICE_ROLES.isdisjoint(list_acting_roles(ctx.tx, group, ctx.member))
@@ -115,6 +119,7 @@ def _require_writable_report(ctx: Context) -> None:
     is_heading=lambda ctx, words: _find_state(ctx, words) is not None,
     never_asks=True,
     requires=_require_writable_report,
+    admits_outsiders=True,
     takes_files=True,
 )
 def write_or_show_report(ctx: Context) -> Reply:
@@ -130,7 +135,8 @@ def write_or_show_report(ctx: Context) -> Reply:
     text = ctx.text("text")
     if group is None:
         return _ask_for_group(ctx, own_groups or list_reporting_groups(ctx.tx), text)
-    if not text and not ctx.is_allowed(Action.REPORT, Target(group_id=group.id)):
+    may_write = ctx.is_allowed(Action.REPORT, Target(group_id=group.id)) and not is_hidden(ctx.tx, group)
+    if not text and not may_write:
         return _show_report(ctx, group)
     meeting = require_report_meeting(ctx, group)
     ctx.pinned_values["group"] = group.slug  # if the sender has to confirm, the button names this group
@@ -207,8 +213,11 @@ def _show_report(ctx: Context, group: Group) -> Reply:
             # estimated number of characters in the chat message.
             is_too_long = ctx.in_chat and weigh_in_chat(card.body) > MAX_LIST_WEIGHT
             read_all_button = read_more_button(report, ctx.l10n) if is_too_long else None
-            return ctx.show(card.title, *card.body, read_all_button, reply_button(report, ctx.l10n))
+            answer_button = reply_button(report, ctx.l10n) if can_reply(ctx.tx, report) else None
+            return ctx.show(card.title, *card.body, read_all_button, answer_button)
     require_reporting_group(ctx, group)
+    if group.is_private:
+        return ctx.show(ctx.l10n.words("{group} has no report yet", group=group))
     return ctx.show(
         ctx.l10n.words("{group} has no report yet", group=group),
         ctx.l10n.text("The group’s leads write the report, and the group’s updates are attached to it."),
@@ -226,6 +235,7 @@ def require_reporting_group(ctx: Context, group: Group) -> None:
 
 def require_report_meeting(ctx: Context, group: Group) -> Meeting:
     """Returns the meeting for which the sender can write the group's report now, and refuses otherwise."""
+    refuse_outsider(ctx.tx, group)
     ctx.authorise(Action.REPORT, Target(group_id=group.id))
     require_reporting_group(ctx, group)
     return _require_next_meeting(ctx, group)
@@ -336,7 +346,7 @@ def preview_report(ctx: Context) -> Reply:
     """Stores the text as a draft of an update, and offers to use it as the report."""
     group = ctx.group()
     content = UpdateContent(check_text(ctx.text("text"), MAX_REPORT_LENGTH), file_ids=list_offered_ids(ctx))
-    draft = ctx.tx.update_drafts.add(ctx.member.id, content, ctx.request.origin or None)
+    draft = ctx.tx.update_drafts.add(ctx.member.id, content, find_origin(ctx))
     return Reply(
         report_messages.render_report_preview(
             draft, group, ctx.l10n, can_post=group in list_sender_groups(ctx)

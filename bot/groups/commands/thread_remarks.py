@@ -12,15 +12,15 @@ from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.commands.rich_text import convert_to_markdown
-from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.markdown_writing import write_markdown
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
 from bot.domain.votes.remarks import MAX_REMARK_LENGTH, RemarkKind, accepts_comments
+from bot.facts.votes import read_vote
 from bot.groups import replies
-from bot.groups.cards.replies import RemarkCut, RemarkFileNotShared, ReplyNotShared
+from bot.groups.cards.replies import RemarkCut, RemarkFileNotShared, ReplyNotShared, can_reply
 from bot.notifications.notification import Notification
 from bot.phrases import Localizer
 from bot.requests import Reply
@@ -60,7 +60,7 @@ def share_message(ctx: Context) -> Reply:
     # The subject is the key of the vote or update whose thread this is, such as "vote:42".
     subject_kind, subject_id = split_key(remarks.find_discussed_subject(ctx))
     remark = ctx.tx.remarks.find_by_message(remark_origin) if remark_origin else None
-    if remark:
+    if remark and remarks.is_shared_from_here(ctx, remark.subject):
         remarks.authorise_remark_edit(ctx, remark)
         _store_message(ctx, remark.kind, partial(remarks.reword_remark, ctx.tx, remark))
     elif remark_origin and subject_kind == Key.VOTE:
@@ -74,7 +74,7 @@ def share_message(ctx: Context) -> Reply:
 
 def _share_comment(ctx: Context, vote_id: int) -> None:
     """Stores the message as a comment on the vote, unless the vote takes no more comments."""
-    vote = expect(ctx.tx.votes.get(vote_id))
+    vote = read_vote(ctx.tx, vote_id)
     ctx.authorise(Action.COMMENT, remarks.build_comment_target(ctx.tx, vote, ctx.member))
     if accepts_comments(vote):
         _store_message(ctx, RemarkKind.COMMENT, partial(remarks.add_comment, ctx, vote, RemarkKind.COMMENT))
@@ -85,13 +85,14 @@ def _share_reply(ctx: Context, update_id: int) -> None:
 
     A sender who may not reply is notified only once, however often and wherever they write.
     """
-    update = expect(ctx.tx.updates.get(update_id))
-    if update.withdrawn_at is not None:
+    update = ctx.tx.updates.get(update_id)  # None for an outsider in a private group's channel
+    if update and update.withdrawn_at is not None:
         return
-    if ctx.is_allowed(Action.COMMENT, replies.build_reply_target(ctx)):
+    is_allowed = ctx.is_allowed(Action.COMMENT, replies.build_reply_target(ctx))
+    if update and is_allowed and can_reply(ctx.tx, update):
         _store_message(ctx, RemarkKind.COMMENT, partial(replies.add_reply, ctx, update))
     else:
-        ReplyNotShared(update.id).send(ctx.tx, [ctx.member.id], key=ReplyNotShared.name)
+        ReplyNotShared(update_id).send(ctx.tx, [ctx.member.id], key=ReplyNotShared.name)
 
 
 def _store_message(ctx: Context, kind: RemarkKind, store: StoreRemark) -> None:

@@ -20,7 +20,6 @@ from bot.domain.policy import Action
 from bot.files.attaching import list_attached_ids
 from bot.groups.commands.joining import join
 from bot.groups.commands.new_update import (
-    DRAFT_FIELD,
     DRAFT_PARAM,
     OPTIONAL_GROUP_PARAM,
     build_update_form,
@@ -31,7 +30,7 @@ from bot.groups.commands.new_update import (
     show_posted_update,
 )
 from bot.groups.destinations import must_join
-from bot.groups.previews import list_further_groups, show_draft
+from bot.groups.previews import DRAFT_FIELD, list_further_groups, show_draft
 from bot.requests import Reply
 
 router = Router()

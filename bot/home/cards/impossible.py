@@ -58,7 +58,10 @@ EXPLANATIONS: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
         (Offer(gettext_noop("View meeting"), "meeting"), _PEOPLE),
     ),
     "add to group": (
-        gettext_noop("Members can join a group themselves, or the secretariat can add them"),
+        gettext_noop(
+            "Members can join an open group themselves. "
+            "The secretariat can add them, and so can the leads of a private group"
+        ),
         (
             Offer(gettext_noop("Assign role"), "role", action=Action.RUN_GROUP),
             Offer(gettext_noop("Join a group"), "join"),

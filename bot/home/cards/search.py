@@ -27,7 +27,6 @@ from bot.domain.meetings.search import (
     matches_name,
     parse_terms,
 )
-from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
 from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.domain.votes.endorsements import EndorsementSubject
@@ -119,9 +118,9 @@ def list_hits(
 
 
 def render_piece(
-    tx: Transaction, piece: Piece, reader: Member | None, l10n: Localizer, url: str, *, only_endorsed: bool
+    tx: Transaction, piece: Piece, l10n: Localizer, url: str, *, only_endorsed: bool
 ) -> Card | None:
-    """Renders a decision, output, update or call in full.
+    """Renders a decision, an output or an update in full.
 
     Returns None for other kinds, or if the piece does not exist. `only_endorsed` is for visitors who are not
     confirmed, and who only see an output's endorsed versions.
@@ -134,8 +133,6 @@ def render_piece(
             return l10n.card(output.title, *lines)
         case PieceKind.UPDATE if update := tx.updates.get(piece.number):
             return updates.render_update(tx, update, l10n, url)
-        case PieceKind.CALL if call := tx.calls.get(piece.number):
-            return calls.render_call(tx, call, l10n, reader=reader)
         case _:
             return None
 

@@ -38,6 +38,7 @@ from bot.groups.cards.reports import describe_facts, name_report_state
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.ports.viewed_store import in_common_view
 from bot.views import Element, Link, Spans, plain
 from bot.votes.cards import endorsements
 from bot.votes.cards.ballots import name_option
@@ -127,6 +128,7 @@ class Briefing:
         return days
 
 
+@in_common_view
 def collect_briefing(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> Briefing:
     votes = [
         *(_build_vote_topic(tx, vote, l10n, url) for vote in facts.list_visible_votes(tx, meeting)),

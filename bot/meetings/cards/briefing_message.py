@@ -34,6 +34,7 @@ from bot.meetings.cards.whereabouts import describe_when_and_where
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
+from bot.ports.viewed_store import in_common_view
 from bot.views import (
     Button,
     Card,
@@ -140,6 +141,7 @@ def _describe_presentations(
             yield l10n.text("You are presenting the {group} report.", group=group)
 
 
+@in_common_view
 def render_reports_digest(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> Card:
     """Renders the groups' part of the briefing. Long texts are shortened, so that the last group fits too.
 

@@ -14,6 +14,7 @@ from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
 from bot.facts.calls import is_for_everybody
 from bot.facts.meetings import read_meeting
+from bot.facts.privacy import is_hidden
 from bot.groups.cards import calls
 from bot.meetings.calendar_entries import CalendarDifference
 from bot.meetings.cards.calendar_feeds import list_session_events
@@ -150,6 +151,9 @@ def _is_replaced(tx: Transaction, entry: CalendarEntry) -> bool:
 
 
 def _format_title(tx: Transaction, difference: CalendarDifference, name: str, l10n: Localizer) -> str:
+    group_id = difference.entry.group_id
+    if group_id and is_hidden(tx, tx.groups.get(group_id)):  # the call may still take place
+        return l10n.words("Removed from your calendar: {event}", event=name)
     if difference.subject is None and _is_replaced(tx, difference.entry):
         return l10n.words("Replaced by a new invitation: {event}", event=name)
     if difference.subject is None:

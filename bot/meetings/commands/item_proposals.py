@@ -92,6 +92,7 @@ def _require_open_agenda(ctx: Context) -> None:
     title="Propose an item",
     submit="Propose item",
     requires=_require_open_agenda,
+    admits_outsiders=True,
 )
 def propose_item(ctx: Context) -> Reply:
     meeting = _find_meeting(ctx)

@@ -30,7 +30,7 @@ _TABLES_BY_LABEL = {
     gettext_noop("Nomination"): "candidates seconders",
     gettext_noop("Absence"): "absences call_absences",
     gettext_noop("Export of votes"): "reads",
-    gettext_noop("Change to a group"): "proposals group_steps standing_steps",
+    gettext_noop("Change to a group"): "proposals group_steps standing_steps access_changes",
     gettext_noop("Draft"): "mandate_drafts update_drafts report_drafts",
     gettext_noop("Output"): "deliveries_made output_versions",
     gettext_noop("Update or report"): "updates",

@@ -17,6 +17,7 @@ PAGE_COMMANDS = frozenset({"add-to-calendar", "calendar", "export", "web"})
 
 _CHAT_COMMAND_BY_PATH = {
     re.compile(r"meetings/(\d+)/briefing"): "read-briefing",
+    re.compile(r"calls/(\d+)"): "show-call",
     re.compile(r"notes/(\d+)"): "read-minutes",
     re.compile(r"votes/(\d+)"): "vote",
 }

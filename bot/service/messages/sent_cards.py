@@ -98,7 +98,7 @@ def render_sent_prompt(
     """
     current = kinds.render_prompt(tx, prompt, reader, l10n, url, can_send_email=mails)
     card = current or kinds.render_expired_prompt(tx, prompt, reader, l10n, url)
-    if _keeps_text(prompt) and kinds.may_read(tx, prompt, reader):
+    if _keeps_text(prompt) and kinds.may_keep_text(tx, prompt, reader):
         card = _restore_text(tx.drawings.get_sent_text(prompt), card)
     return card, current is not None
 

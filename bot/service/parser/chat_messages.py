@@ -19,6 +19,7 @@ from bot.commands.rich_text import build_edit_refusal
 from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
 from bot.domain.votes.remarks import accepts_comments
+from bot.facts.channels import find_thread_key
 from bot.facts.questions import find_question
 from bot.groups.cards.replies import REPLY_COMMAND
 from bot.groups.commands.thread_remarks import SHARE_MESSAGE_COMMAND
@@ -84,7 +85,7 @@ def is_under_update(tx: Transaction, request: Request) -> bool:
     replied_to = request.answers
     if not replied_to:
         return False
-    kind, _ = split_key(tx.slots.find_key(request.conversation, replied_to))  # a key such as "update:12"
+    kind, _ = split_key(find_thread_key(tx, request.conversation, replied_to))  # a key such as "update:12"
     return kind == Key.UPDATE
 
 

@@ -166,9 +166,8 @@ class ScheduledJobs:
     async def _hasten_complete_votes(self) -> None:
         """Brings forward the closing timer of votes that end once everybody has voted."""
         try:
-            complete = await self._full_store.read(
-                list_fully_voted_ids
-            )  # on a snapshot, so that no ballot waits
+            # This reads a snapshot, so that no ballot waits.
+            complete = await self._full_store.read(list_fully_voted_ids)
             if complete:
                 await self._full_store.run(lambda tx: schedule_immediate_close(tx, complete))
         except Exception as error:  # noqa: BLE001 - the timers must still fire

@@ -140,6 +140,9 @@ class ObjectionWithdrawn(ObjectionNotice):
     # The message reports one moment, so its text stays as it was sent.
     redraw = Redraw.BUTTONS_ONLY
 
+    def is_subject_hidden(self, tx: Transaction) -> bool:
+        return tx.votes.get(self.vote_id) is None
+
     def render(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
         vote = facts.find_open_vote(ctx.tx, self.vote_id)

@@ -72,7 +72,7 @@ def build_vote_form(choices: VoteFormChoices, values: Mapping[str, str], l10n: L
 
 def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Localizer) -> Form:
     """Builds the form for a poll among the people of one of these groups."""
-    group_options = [(group.slug, group.title_in(l10n.language)) for group in groups]
+    group_options = [(group.slug, group.label_in(l10n.language)) for group in groups]
     deadline_hint = l10n.say(
         "If you leave this blank, the poll will stay open for {time}.", time=DEFAULT_POLL_DURATION
     )

@@ -23,7 +23,7 @@ from bot.views import Card, Code, Element, Style, Table, join_sentences
 from bot.votes.cards import channel_message, count_stages, history, remarks
 from bot.votes.cards.ballots import name_choice
 from bot.votes.cards.results import describe_arithmetic
-from bot.votes.cards.rule_descriptions import describe_rule, describe_secrecy, name_unit_kind
+from bot.votes.cards.rule_descriptions import describe_readers, describe_rule, name_unit_kind
 
 
 def render_result_sheet(
@@ -39,7 +39,7 @@ def render_result_sheet(
     body = (
         *result_card.body,
         *render_arithmetic(tx, vote, l10n),
-        *_render_rule(vote, len(units), l10n),
+        *_render_rule(tx, vote, len(units), l10n),
         *_render_roll(tx, vote, units, l10n),
     )
     discussion = _render_discussion(tx, vote, l10n)
@@ -61,11 +61,11 @@ def render_arithmetic(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Elem
     ]
 
 
-def _render_rule(vote: Vote, voter_count: int, l10n: Localizer) -> list[Element]:
+def _render_rule(tx: Transaction, vote: Vote, voter_count: int, l10n: Localizer) -> list[Element]:
     return [
         l10n.text("Voting rules", Style.HEADING),
         l10n.paragraph(*describe_rule(vote.rule, voter_count, l10n)),
-        l10n.paragraph(*describe_secrecy(vote.rule, l10n), style=Style.MUTED),
+        l10n.paragraph(*describe_readers(tx, vote, l10n), style=Style.MUTED),
     ]
 
 

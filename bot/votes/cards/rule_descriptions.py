@@ -13,8 +13,10 @@ from bot.domain.profiles import Base, Body, Kind, Quorum, QuorumOf, Secrecy, Sha
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.votes.quorum import count_needed
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.votes import Unit
+from bot.domain.votes.votes import Unit, Vote
+from bot.facts.privacy import find_private_group_id
 from bot.phrases import Localizer, gettext_noop
+from bot.ports import Transaction
 from bot.views import Spans, Strong, join_sentences
 
 
@@ -134,6 +136,19 @@ def describe_secrecy_briefly(rule: Rule, l10n: Localizer) -> Spans:
     if rule.secrecy is Secrecy.OPEN:
         return l10n.say("Everyone will see how you voted once voting closes.")
     return l10n.say("Other members cannot see how you voted.")
+
+
+def describe_readers(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    """Says who can see the choices in a vote, which in a private group is at most that group."""
+    if find_private_group_id(tx, vote) is None or vote.rule.kind is Kind.CONSENSUS:
+        return describe_secrecy(vote.rule, l10n)
+    readers = l10n.say("Only the members of {group} can see this vote.", group=tx.groups.get(vote.group_id))
+    if vote.rule.secrecy is Secrecy.OPEN:
+        return join_sentences(readers, l10n.say("After it closes, they can see how each person voted."))
+    secrecy = l10n.say(
+        "They will never see how you voted, but the operator and the chat platform technically could."
+    )
+    return join_sentences(readers, secrecy)
 
 
 def describe_secrecy(rule: Rule, l10n: Localizer) -> Spans:

@@ -20,7 +20,9 @@ from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.votes import history
+from bot.domain.votes.stamps import parse_vote_number
 from bot.domain.votes.votes import Unit, Vote, VoteState
+from bot.facts.privacy import find_private_group_id
 from bot.facts.routine import replan_routine_steps
 from bot.facts.votes import lock_vote
 from bot.ports import Transaction
@@ -69,7 +71,7 @@ def challenge(ctx: Context) -> Reply:
     unit = _require_delegate_unit(ctx, vote)
     reason = history.check_reason(ctx.text("reason"))
     ctx.tx.vote_history.add_step(vote.id, history.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
-    recipients = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
+    recipients = (*officers.list_certifiers_of(ctx.tx, vote), ctx.tx.people.member(vote.mover_id))
     # The judges are asked to decide. The certifiers and the mover are only informed, once for each unit that
     # challenges.
     notifying.ask_judges(ctx.tx, vote)
@@ -95,6 +97,11 @@ def _render_next_step(ctx: Context, vote: Vote) -> Text:
         return ctx.l10n.text(
             "The result will not be final until the challenge has been decided. "
             "The people responsible for the decision have been notified."
+        )
+    if find_private_group_id(ctx.tx, vote):
+        return ctx.l10n.text(
+            "The result will not be final until a lead who did not propose the vote has decided on the "
+            "challenge. Ask the secretariat to appoint a co-lead."
         )
     return ctx.l10n.text(
         "The result will not be final until the challenge has been decided. "
@@ -138,7 +145,7 @@ def _require_challenge_to_judge(ctx: Context) -> None:
     vote = require_vote(ctx)
     judging_group_id = officers.find_judging_body(ctx.tx, vote)
     if judging_group_id is None:
-        ctx.authorise(Action.RULE_AS_CHAIR)
+        ctx.authorise(Action.RULE_AS_CHAIR, Target(group_id=find_private_group_id(ctx.tx, vote)))
     else:
         ctx.authorise(Action.RULE_ON_CHALLENGE, Target(group_id=judging_group_id))
     if vote.mover_id == ctx.member.id:
@@ -210,7 +217,7 @@ def _notify_of_ruling(ctx: Context, vote: Vote, challenger_ids: list[int | None]
     """Notifies the vote's proposer, the challengers and the people who certify results, except the sender."""
     party_ids = (vote.mover_id, *challenger_ids)
     parties = [ctx.tx.people.member(member_id) for member_id in party_ids if member_id is not None]
-    certifiers = officers.list_certifiers(ctx.tx)
+    certifiers = officers.list_certifiers_of(ctx.tx, vote)
     recipients = (member for member in (*parties, *certifiers) if member.id != ctx.member.id)
     # The step's number becomes part of the message's key, so each ruling gets a message of its own.
     step_number = len(ctx.tx.vote_history.steps(vote.id))
@@ -218,8 +225,12 @@ def _notify_of_ruling(ctx: Context, vote: Vote, challenger_ids: list[int | None]
 
 
 def _require_certifiable(ctx: Context) -> None:
-    has_secretaries = bool(ctx.tx.people.list_with_role("secretary"))
-    ctx.authorise(Action.CERTIFY if has_secretaries else Action.CERTIFY_AS_CHAIR)
+    named_vote = ctx.tx.votes.get(parse_vote_number(ctx.text("vote")))
+    private_group_id = find_private_group_id(ctx.tx, named_vote) if named_vote else None
+    if private_group_id or ctx.tx.people.list_with_role("secretary"):
+        ctx.authorise(Action.CERTIFY, Target(group_id=private_group_id))
+    else:
+        ctx.authorise(Action.CERTIFY_AS_CHAIR)
     vote = lock_vote(ctx.tx, require_vote(ctx).id)
     readiness = history.determine_certification_state(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
     if readiness is not history.CertificationState.READY:

@@ -28,7 +28,7 @@ from bot.votes.commands.poll_lookup import (
     refuse_closed_poll,
 )
 from bot.votes.commands.quick_polls import check_may_poll_group, get_conversation_id, list_just_started_polls
-from bot.votes.poll_posting import post_poll
+from bot.votes.poll_posting import can_show_here, post_poll
 
 router = Router()
 OPTION_PARAM = Param("option", Takes.NUMBER, "Option")
@@ -55,6 +55,8 @@ def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
         card = render_private_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
         # With `quotes`, this reply is edited when the poll's text changes.
         return Reply(card, replaces=True, quotes=Key.POLL.of(poll.id))
+    if not can_show_here(ctx, poll):
+        return Reply(render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id))
     if is_private or not _is_pressed(ctx):
         return Reply(render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True)
     return Reply(_render_shared(ctx, poll), public=True, replaces=True)
@@ -99,7 +101,8 @@ def _build_private_note(ctx: Context, poll: QuickPoll, refusal: Refusal | None =
     chosen_numbers = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id) if shows_choice else ()
     note_card = render_answer_note(poll, chosen_numbers, refusal, ctx.member, ctx.l10n)
     note = Reply(note_card, refused=refusal is not None)
-    if ctx.request.from_step:  # the press came from an earlier note, which this one replaces
+    # A press on an earlier note replaces only that note.
+    if ctx.request.from_step or not can_show_here(ctx, poll):
         return note
     if is_private:
         poll_card = render_private_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)

@@ -13,6 +13,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import awaits_chair, awaits_random_draw
 from bot.domain.votes.votes import VoteState
+from bot.facts.privacy import find_private_group_id
 from bot.facts.votes import lock_vote
 from bot.requests import Reply
 from bot.votes import officers
@@ -79,7 +80,7 @@ def _require_pending_draw(ctx: Context) -> None:
     if officers.list_chairs(ctx.tx, vote.group_id):
         ctx.authorise(Action.DRAW_LOT, Target(group_id=vote.group_id))
     else:
-        ctx.authorise(Action.DRAW_LOT_AS_CHAIR)
+        ctx.authorise(Action.DRAW_LOT_AS_CHAIR, Target(group_id=find_private_group_id(ctx.tx, vote)))
     vote = lock_vote(ctx.tx, vote.id)
     if not awaits_random_draw(vote) or is_past_chair_deadline(ctx.tx, vote, ctx.member.id):
         refusal = Refusal("Vote {number} does not need a random draw.", number=vote.id)

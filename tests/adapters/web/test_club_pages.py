@@ -33,7 +33,7 @@ def test_the_form_for_a_new_group_lists_its_suggested_lead_once(tmp_path: Path) 
         options = site.member("Sam").says("new group").elements.of("option")
 
     assert "Sam" not in [option["value"] for option in options]
-    assert [option["value"] for option in options if "selected" in option] == [f"#{sam_id}"]
+    assert [option["value"] for option in options if "selected" in option] == [f"#{sam_id}", "open"]
 
 
 def test_the_chairs_desk_and_the_room_display_name_the_meeting_once(tmp_path: Path) -> None:

@@ -41,7 +41,7 @@ OWN_ROWS = {
     "rolls": "unit",
     "sign_ups": "member_id",
     "superseded": "unit|member_id=. AND vote_id",
-    "updates": "rowid|group_id",
+    "updates": "rowid|group_id|call_id",
     "events": "number|rowid",
     "marks": "organisation_id",
 }
