@@ -59,7 +59,9 @@ def private(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
     ):
         copy.now = office.now
         copy.do(begin_epoch)
-        yield replace(world, office=copy)
+        restored = replace(world, office=copy)
+        restored.renew_credentials()
+        yield restored
 
 
 def show_commands(world: WebWorld, reader: str) -> Iterator[tuple[str, object]]:
@@ -91,11 +93,14 @@ def find_marked(world: WebWorld, reader: str) -> dict[str, set[str]]:
     """The marked texts that the reader can see, by the place that shows them. A failure counts as one."""
     sweeps = (show_commands, show_messages, show_routes) if reader in NAMES else (show_routes,)
     found = defaultdict(set)
+    reads_common_file = False
     for sweep in sweeps:
         for place, shown in sweep(world, reader):
             text = repr(shown)
+            reads_common_file |= c.SHARED_FILE in text
             for words in filter(text.__contains__, (*MARKED, FAILURE)):
                 found[place].add(words)
+    assert reads_common_file, "the reader is not signed in, so the sweep of the routes proves nothing"
     return dict(found)
 
 
@@ -110,6 +115,8 @@ def test_the_lead_finds_every_text(private: WebWorld) -> None:
     assert seen == set(MARKED) - {c.HIDDEN_UPDATE}
 
 
-@pytest.mark.parametrize("line", ["join training", "output training “Guide” https://example.org/guide"])
+@pytest.mark.parametrize(
+    "line", ["update training: Hello", "output training “Guide” https://example.org/guide"]
+)
 def test_an_outside_secretary_changes_nothing_in_it(private: WebWorld, line: str) -> None:
     assert "Training is a private group" in private.office.says(NAMES["secretary"], line)

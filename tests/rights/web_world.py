@@ -114,6 +114,12 @@ class WebWorld:
         self.office.now += timedelta(hours=1)
         self.office.ticks()
 
+    def renew_credentials(self) -> None:
+        """Signs everybody in again, and makes a new token for members. A restore has ended the old ones."""
+        for role in NAMES:
+            self.readers[role].cookie = self._sign_in(role)
+        self._make_token("members-token", "as members", label="renewed")
+
     def _give_credentials(self) -> None:
         self.readers["visitor"] = Credentials(session.new_token())
         for role in NAMES:
@@ -311,8 +317,8 @@ class WebWorld:
     def _make_feed(self, role: str) -> str:
         return find_in(self._say(role, "calendar new"), r"/own/([\w-]+)\.ics")
 
-    def _make_token(self, reader: str, words: str, maker: str = "secretary") -> None:
-        answer = self._say(maker, f"token “{reader}” {words}")
+    def _make_token(self, reader: str, words: str, maker: str = "secretary", label: str = "") -> None:
+        answer = self._say(maker, f"token “{label or reader}” {words}")
         self.readers[reader] = Credentials(token=find_in(answer, r"plenary_[\w-]+"))
 
     def _plan_meeting(self, place: str, title: str, days: int = 1) -> int:
