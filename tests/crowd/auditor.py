@@ -51,11 +51,14 @@ Places = Iterator[tuple[str, Parts]]
 UNREADABLE = "unreadable"
 """The answer of a place that should show a value, if the auditor cannot find it there."""
 
-_THINGS = """
+_IS_OPEN_GROUP = "group_id IN (SELECT id FROM groups WHERE private_since IS NULL)"
+"""The auditor is in no private group."""
+_THINGS = f"""
     SELECT min(changed_at), 'time of meeting', meeting_id FROM sessions GROUP BY meeting_id
     UNION ALL SELECT changed_at, 'time of session', id FROM sessions
-    UNION ALL SELECT changed_at, 'time of call', id FROM calls
-    UNION ALL SELECT closed_at, 'result of vote', id FROM votes WHERE state IN ('closed', 'certified')
+    UNION ALL SELECT changed_at, 'time of call', id FROM calls WHERE {_IS_OPEN_GROUP}
+    UNION ALL SELECT closed_at, 'result of vote', id FROM votes
+        WHERE state IN ('closed', 'certified') AND (is_common OR {_IS_OPEN_GROUP})
     UNION ALL SELECT founded_at, 'leads of group', id FROM groups
     UNION ALL SELECT since, 'holder of seat', id FROM seats
     UNION ALL SELECT max(at), 'attendance of meeting', meeting_id FROM (
@@ -397,7 +400,8 @@ def _read_leads(auditor: _Auditor, number: int) -> Places:
     roles = "lead|co-lead|focal point"
     line = _find(rf"^(.*: (?:{roles}))$", auditor.ask_chat("show", group.slug)) or ""
     officers = re.findall(rf"(.+?): ({roles})(?:, |$)", line)
-    yield "chat", describe([one for one in officers if one[1] != "focal point"])
+    if not group.is_private:  # an outsider is told of only one lead
+        yield "chat", describe([one for one in officers if one[1] != "focal point"])
     if group.kind is GroupKind.WORKING:
         row = r"<bdi>([^<]*)</bdi></b>(?: <small>|.*? selected>)(Lead|Co-lead)\b"
         leads = re.findall(row, auditor.fetch(f"/groups/{group.slug}/people"))

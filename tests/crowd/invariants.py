@@ -294,6 +294,37 @@ def what_is_gone_leaves_every_message(judge: Judge) -> Found:
             yield f"{reason}: old message {kind}", witnesses.quote(message.text, word)
 
 
+@invariant(7, ON_ACT)
+def only_its_members_read_a_private_group(judge: Judge, act: Act) -> Found:
+    boxes = (box.value for offer in act.screen.offers for box in offer.boxes)
+    text = "" if act.verb == "reads" else "\n".join((act.screen.text, *boxes))
+    reader = (judge.crowd.browser if act.screen.path else judge.world).find_member_id(act.person)
+    for word in judge.private_words.list_hidden_from_member(text, reader):
+        is_own = judge.ledger.has_written(word, act.person, reader)
+        if not is_own and word not in f"{act.what} {act.touched} {act.offer}":
+            yield f"a private group: {act.place}", witnesses.quote(text, word)
+
+
+@invariant(7, ON_MESSAGE)
+def no_message_shows_a_private_group_to_outsiders(judge: Judge, message: Message) -> Found:
+    person, reader = judge.find_reader(message)
+    if message.address.conversation.personal or message.address.person or message.is_mail:
+        hidden = judge.private_words.list_hidden_from_member(message.text, reader)
+    else:
+        hidden = judge.private_words.list_hidden_from_channel(message)
+    for word in hidden:
+        if not judge.ledger.has_written(word, person, reader):
+            kind = witnesses.name_kind(judge.world, message)
+            yield f"a private group: message {kind}", witnesses.quote(message.text, word)
+
+
+@invariant(7, AT_REST)
+def a_private_group_leaves_the_old_messages_of_outsiders(judge: Judge) -> Found:
+    for message in judge.list_editable():
+        for name, evidence in no_message_shows_a_private_group_to_outsiders(judge, message):
+            yield name.replace(": message", ": old message"), evidence
+
+
 @invariant(8, AT_REST)
 def a_fact_is_the_same_everywhere(judge: Judge) -> Found:
     for ask in judge.sample(auditor.list_questions(judge.crowd), most=1):

@@ -10,6 +10,7 @@ from bot.views import Button
 from tests.crowd import invariants, witnesses
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.ledger import Ledger
+from tests.crowd.private_groups import PrivateWords
 from tests.crowd.promises import Promises
 from tests.crowd.reminders import Reminders
 from tests.crowd.screens import Offer, Person
@@ -39,6 +40,7 @@ class Judge:
         self.crowd = crowd
         self.world = crowd.world
         self.ledger = Ledger(crowd)
+        self.private_words = PrivateWords(crowd)
         self.reminders = Reminders(crowd)
         self.promises = Promises(crowd.world)
         self.truth = Truth(crowd)
@@ -63,6 +65,7 @@ class Judge:
 
     def check_act(self, act: Act) -> None:
         self.ledger.note_act(act)
+        self.private_words.note_changes(act)
         self.promises.note_act(act)
         self.truth.note_act(act)
         self._check(invariants.ON_ACT, act)
@@ -71,6 +74,7 @@ class Judge:
         """Checks the messages that are new after a round of Plenary's duties, and those that are missing."""
         self.world.collect_changes()
         self.ledger.note_changes()
+        self.private_words.note_changes()
         self.truth.note_round()
         new = [*self.world.messages.values()][self._messages_seen :]
         self._messages_seen += len(new)

@@ -92,7 +92,7 @@ class Ledger:
     def _contains(self, texts: str, word: str) -> bool:
         return bool(self._world.query(f"SELECT 1 FROM ({texts}) WHERE instr(words, ?)", word))
 
-    def _has_written(self, word: str, person: Person | None, member_id: int) -> bool:
+    def has_written(self, word: str, person: Person | None, member_id: int) -> bool:
         author = self._authors.get(word)
         is_author = author and (author is person or self._world.find_member_id(author) == member_id)
         return bool((member_id or person) and (is_author or (person and word in person.name)))
@@ -103,7 +103,7 @@ class Ledger:
     def list_gone(self, text: str, person: Person | None, member_id: int) -> Reasons:
         """What nobody but its author may read any more, unless another text or person has the same word."""
         for word, reason in [*self._gone.items()]:
-            if word not in text or self._has_written(word, person, member_id):
+            if word not in text or self.has_written(word, person, member_id):
                 continue
             if reason == _STRUCK and self._reads_drafts(member_id):
                 continue
@@ -123,7 +123,7 @@ class Ledger:
         member = self._world.read(lambda tx: tx.people.member(member_id)) if places and member_id else None
         for place in places:
             reason = self._deny(self._homes[place], person, member)
-            if reason and not (self._has_written(place, person, member_id) or self._is_public(place)):
+            if reason and not (self.has_written(place, person, member_id) or self._is_public(place)):
                 yield place, reason
 
     def _is_public(self, place: str) -> bool:

@@ -145,7 +145,7 @@ class _Preparation:
 
     def _list_groups_without_report(self) -> list[Group]:
         working = [one for one in self.tx.groups.all() if one.kind is GroupKind.WORKING]
-        running = [one for one in working if one.state not in ENDED_STATES]
+        running = [one for one in working if one.state not in ENDED_STATES and not one.is_private]
         return [one for one in running if not self.tx.updates.find_report(one.id, self.meeting.id)]
 
     def _list_silent(self, groups: list[Group]) -> Iterator[int]:

@@ -31,6 +31,7 @@ from bot.votes.cards import results
 from bot.votes.commands import motions
 from store import update_drafts, voters
 from store.calls import Calls
+from store.statements import viewing
 from store.statements.sql import Sql
 from store.updates import Updates
 from tests.crowd import editing, founding, world
@@ -520,3 +521,22 @@ def test_a_vote_may_keep_the_question_of_a_deleted_poll() -> None:
         )
 
     assert list_broken_invariants(ask_both_ways) == set()
+
+
+def show_private_groups_to_everybody(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(viewing, "_split_ids", lambda _: ())
+
+
+def read_private_update(lead: Sitting) -> None:
+    assert lead.agree(lead.type("make private woodwork")).facts
+    post_update(lead)
+    secretary = Sitting(lead.crowd, lead.crowd.people[0], lead.dice)
+    secretary.agree(secretary.type("leave woodwork"))
+    secretary.type("updates")
+
+
+def test_invariant_7_finds_a_private_groups_words_outside_it() -> None:
+    breaches = list_breaches(read_private_update, show_private_groups_to_everybody)
+
+    assert "invariant 7: a private group: updates" in map(str, breaches)
+    assert list_breaches(read_private_update) == []
