@@ -12,7 +12,7 @@ from typing import Any
 
 import uvloop
 
-from bench import announcing, files, growth, hall, pages, presses, redrawing, starting, storm
+from bench import announcing, files, growth, hall, pages, presses, private, redrawing, starting, storm
 from bench.bench import VOTERS, Bench, Figure, format_table
 from bench.processes import ROOT
 
@@ -22,6 +22,7 @@ FAMILIES: dict[str, Callable[[Bench], Coroutine[Any, Any, list[Figure]]]] = {
     "slack": presses.measure_slack,
     "teams": presses.measure_teams,
     "postgres": presses.measure_postgres,
+    "private": private.measure,
     "storm": storm.measure,
     "announcing": announcing.measure,
     "growth": growth.measure,
