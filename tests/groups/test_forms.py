@@ -275,3 +275,10 @@ def test_the_form_that_asks_for_the_group_replaces_no_links(led: Timely) -> None
 
     assert "Folder" in led.says("lead", "links training")
     assert isinstance(answer.view, Form)
+
+
+def test_a_group_without_a_mandate_gets_no_form_to_extend_it(led: Timely) -> None:
+    led.does("clerk", "new group Drones with lead")
+    args = Args.from_names({"group": "drones", "step": "extend", OPEN_FORM_FIELD: "yes"})
+
+    assert "Drones has no mandate to extend" in lines(as_card(led.asks("clerk", "group", args).view))

@@ -21,6 +21,7 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, describe_values, open_form
 from bot.commands.params import GROUP_PARAM
 from bot.commands.registry import Router
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import JOINABLE_KINDS, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import FINAL_STATE_AFTER, GroupMove, can_make_move
 from bot.domain.groups.mandate_text import parse_iso_date
@@ -170,6 +171,8 @@ def _require_possible_step(ctx: Context) -> None:
             group=group,
             state=ctx.l10n.name("group state", group.state.value),
         ).offer("View group", "show", group.slug)
+    if move is GroupMove.EXTEND and ctx.tx.mandates.get_current(group.id) is None:
+        raise Refusal("{group} has no mandate to extend.", group=group)
 
 
 @router.command(
@@ -235,9 +238,7 @@ def _approve_group(ctx: Context, group: Group, move: GroupMove) -> Reply:
 
 def _extend_mandate(ctx: Context, group: Group, move: GroupMove) -> Reply:
     """Adopts a new version of the mandate that differs only in its end date."""
-    mandate = ctx.tx.mandates.get_current(group.id)
-    if mandate is None:
-        raise Refusal("{group} has no mandate to extend.", group=group)
+    mandate = expect(ctx.tx.mandates.get_current(group.id))
     if not (ctx.text("decision") and ctx.text("until")):
         return _ask_for_missing_values(ctx)
     extended_charter = replace(mandate.charter, end=_read_new_end_date(ctx, mandate.charter.end))
