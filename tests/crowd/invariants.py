@@ -309,6 +309,7 @@ def only_its_members_read_a_private_group(judge: Judge, act: Act) -> Found:
 def no_message_shows_a_private_group_to_outsiders(judge: Judge, message: Message) -> Found:
     person, reader = judge.find_reader(message)
     if message.address.conversation.personal or message.address.person or message.is_mail:
+        reader = reader or judge.private_words.find_owner_of_chat(message)
         hidden = judge.private_words.list_hidden_from_member(message.text, reader)
     else:
         hidden = judge.private_words.list_hidden_from_channel(message)

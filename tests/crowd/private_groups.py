@@ -28,6 +28,9 @@ _IS_INSIDE = """
 _WAS_INSIDE_DURING_OPEN_VOTE = """
     SELECT 1 FROM votes JOIN memberships USING (group_id)
     WHERE votes.id = ?1 AND member_id = ?2 AND state IN ('open', 'suspended') AND until >= opened_at"""
+_OWNER_OF_CHAT = """
+    SELECT member_id FROM identities JOIN conversations ON conversations.id = conversation_id
+    WHERE conversations.external = ? AND conversations.tenant = ?"""
 _COMMON_TEXTS = (
     "agenda_items", "backgrounds", "groups", "mandates", "mandate_drafts", "meetings", "members", "minutes",
     "minute_texts", "minuted_facts", "note_versions", "organisations", "outputs", "proposals", "enquiries",
@@ -69,6 +72,12 @@ class PrivateWords:
                 for group_id, vote_id in homes
             ):
                 yield place
+
+    def find_owner_of_chat(self, message: Message) -> int:
+        """The member in whose chat with Plenary a message stands, such as a poll that was asked there."""
+        key = message.address.conversation
+        owners = self._world.query(_OWNER_OF_CHAT, key.id, key.tenant)
+        return owners[0][0] if owners else 0
 
     def list_hidden_from_channel(self, message: Message) -> Iterator[str]:
         key = message.address.conversation
