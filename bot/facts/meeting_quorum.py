@@ -2,7 +2,7 @@
 
 `tx.days` has snapshots of each meeting's day, so that later changes do not affect the count: the quorum rule
 when the meeting began, and the members when it ended. In a club, each member is stored as an organisation. A
-`Mark` is one record of attendance; casting a non-secret ballot during a session also counts as one.
+`Mark` is one record of attendance.
 """
 
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.votes.quorum import MeetingQuorum, count_needed
 from bot.facts.closed_accounts import list_locked_out_units
-from bot.facts.hall import list_early_leavers, list_marks_with_voters
+from bot.facts.hall import list_early_leavers
 from bot.ports import Transaction
 
 
@@ -67,10 +67,10 @@ def count_quorum(tx: Transaction, meeting: Meeting) -> QuorumCount | None:
     rule = tx.days.find_quorum(meeting.id)
     if rule is None and tx.now < meeting.ends_at + MAX_OVERRUN:
         rule = read_current_quorum_rule(tx)
-    marked_session_ids = {mark.session_id for mark in tx.attendance.of_meeting(meeting.id)}
+    marks = tx.attendance.of_meeting(meeting.id)
+    marked_session_ids = {mark.session_id for mark in marks}
     if rule is None or not marked_session_ids:
         return None
-    marks = list_marks_with_voters(tx, meeting)
     # The roll is everybody who could vote on that day.
     roll = {*tx.days.list_organisations(meeting.id), *list_present(marks)} - rule.non_voters
     roll_marks = [mark for mark in marks if mark.organisation_id in roll]

@@ -15,12 +15,12 @@ today's. A person's "home" is the organisation that they had on that day.
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from bot.domain.meetings.attendance import Presence, find_presences
+from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.guests import collect_name_keys
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.organisations import Organisation
 from bot.domain.spelling import fold_text
-from bot.facts.hall import list_early_leavers, list_marks_with_voters
+from bot.facts.hall import find_marked_presences, list_early_leavers
 from bot.facts.places import find_person_presences, list_people_departed, read_parties
 from bot.ports import Transaction
 
@@ -63,7 +63,7 @@ def list_participants(tx: Transaction, meeting: Meeting) -> list[Participant]:
     The people before the guests are sorted by organisation and name. A guest with the name of a listed member
     has become that member, and is listed once: as a guest only if they came as a guest and not as a member.
     """
-    organisation_presences = find_presences(list_marks_with_voters(tx, meeting))
+    organisation_presences = find_marked_presences(tx, meeting)
     people = list(_list_people(tx, meeting, organisation_presences))
     rows = [*people, *_list_unnamed_organisations(tx, meeting, organisation_presences, people)]
     rows.sort(key=lambda row: (fold_text(row.organisation), fold_text(row.name)))
@@ -84,7 +84,7 @@ def list_participants(tx: Transaction, meeting: Meeting) -> list[Participant]:
 def _list_people(
     tx: Transaction, meeting: Meeting, organisation_presences: Mapping[int, Presence]
 ) -> Iterator[Participant]:
-    """Yields a row for each member who has answered, was marked or has voted.
+    """Yields a row for each member who has answered or was marked.
 
     `organisation_presences` is by organisation id.
     """
@@ -128,7 +128,7 @@ def _locate_people(
     """Returns two maps by member id: each person's presence, and the id of their home.
 
     Each of the three steps overrides the presence that an earlier one has found. Somebody who is not in
-    `snapshot_homes` gets the organisation for which they were marked or have voted.
+    `snapshot_homes` gets the organisation for which they were marked.
     """
     person_presences: dict[int, Presence] = {}
     all_homes = dict(snapshot_homes)
@@ -143,8 +143,7 @@ def _locate_people(
         if person_id := organisations[organisation_id].person_id:
             person_presences[person_id] = presence
             all_homes[person_id] = organisation_id
-    # 3. Those whose check-in still stands, or who voted, get their own presence. `read_parties` collects the
-    # marks, ballots and sign-ups of each organisation, from which `find_person_presences` infers it.
+    # 3. Those whose check-in still stands get their own presence.
     evidence = read_parties(tx, meeting) if organisation_presences else {}
     for organisation_id, attendees in find_person_presences(evidence).items():
         for member_id, presence in attendees.items():

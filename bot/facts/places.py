@@ -1,56 +1,41 @@
 """Finds out who attended a meeting for each organisation, and whether in the room or online.
 
-A `Party` has the evidence about one organisation's people: its attendance marks (check-ins and roll-calls),
-the open (not secret) ballots that they cast during sessions, and their sign-ups. From these it infers each
+A `Party` has one organisation's attendance marks: its check-ins and roll-calls. From these follows each
 person's "place", which is a `Presence`: in the room, online or absent.
 """
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 
-from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER, Mark, Presence
+from bot.domain.meetings.attendance import Mark, Presence
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.places import Party
-from bot.facts.hall import build_voter_marks, list_early_leavers
-from bot.facts.meetings import list_attendees
+from bot.facts.hall import list_early_leavers
 from bot.ports import Transaction
 
 
 def read_parties(tx: Transaction, meeting: Meeting) -> dict[int, Party]:
     """Returns each organisation's party by its id, with the people that it had on the meeting's day."""
     marks = _group_by_organisation(tx.attendance.of_meeting(meeting.id))
-    ballots = _group_by_organisation(build_voter_marks(tx, meeting))
-    answers = list_attendees(tx, meeting)
     people: defaultdict[int, set[int]] = defaultdict(set)
     # `tx.days` is the snapshot of who belonged to which organisation on the meeting's day.
     for member_id, organisation_id, _ in tx.days.list_people(meeting.id):
         if organisation_id is not None:
             people[organisation_id].add(member_id)
     parties = {}
-    for party_organisation_id in sorted({*people, *marks, *ballots}):
+    for party_organisation_id in sorted({*people, *marks}):
         member_ids = people[party_organisation_id] | {
             mark.member_id for mark in marks[party_organisation_id] if mark.member_id
         }
-        signed_up_presences = {
-            person_id: PRESENCE_BY_ANSWER[answers[person_id]]
-            for person_id in member_ids
-            if person_id in answers
-        }
         # A roll-call names no person. If the organisation has only one, it says where that person was.
         only_person = min(member_ids) if len(member_ids) == 1 else None
-        parties[party_organisation_id] = Party(
-            marks[party_organisation_id], ballots[party_organisation_id], signed_up_presences, only_person
-        )
+        parties[party_organisation_id] = Party(marks[party_organisation_id], only_person)
     return parties
 
 
 def find_person_presences(parties: Mapping[int, Party]) -> dict[int, dict[int, Presence]]:
     """Returns where each person took part, by organisation id and then by member id."""
-    # Each party needs the check-ins of all parties, because its voter may be a proxy from another one.
-    checked_in: dict[int, Presence] = {}
-    for party in parties.values():
-        checked_in |= party.find_checked_in()
-    return {organisation_id: party.find_places(checked_in) for organisation_id, party in parties.items()}
+    return {organisation_id: party.find_checked_in() for organisation_id, party in parties.items()}
 
 
 def list_people_departed(tx: Transaction, meeting: Meeting) -> set[int]:

@@ -5,11 +5,10 @@ voting units; related organisations count as one unit, and in a club each person
 Club members who are locked out, because their account was closed, are not on the roll.
 
 A mark is one record of attendance, from a check-in or a roll-call. The "usual profile" is the plenary's
-default type of vote, which sets the quorum. A show of hands is a short vote in the room.
+default type of vote, which sets the quorum.
 """
 
 from dataclasses import replace
-from datetime import timedelta
 
 from bot.domain.meetings.attendance import list_present
 from bot.domain.meetings.hands import Headcount
@@ -19,14 +18,10 @@ from bot.domain.profiles import Roll
 from bot.domain.votes.quorum import Gathering, count_needed
 from bot.domain.votes.rolls import as_unit, find_top_organisation
 from bot.facts.closed_accounts import list_locked_out_units
-from bot.facts.hall import is_show_of_hands, list_early_leavers, list_marks_with_voters, list_present_now
+from bot.facts.hall import list_early_leavers, list_present_now
 from bot.facts.meeting_quorum import count_quorum
-from bot.facts.meetings import list_votes_held
 from bot.facts.votes import list_plenary_units
 from bot.ports import Transaction
-
-_RECENT_VOTE_WINDOW = timedelta(hours=1)
-"""For how long after its end the turnout of a show of hands counts as evidence of presence."""
 
 
 def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
@@ -36,10 +31,8 @@ def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     """
     usual_profile = next(iter(tx.community.plenary_profiles), None)
     roll = _list_roll(tx, meeting)
-    if tx.community.is_club and tx.attendance.of_meeting(meeting.id):
-        present_count = _count_on_roll(tx, list_present_now(tx, meeting), roll)
-    else:
-        present_count = _estimate_present(tx, meeting, roll)
+    present_ids = list_present_now(tx, meeting) if tx.community.is_club else _list_in_session(tx, meeting)
+    present_count = _count_on_roll(tx, present_ids, roll)
     needed = count_needed(usual_profile.quorum, len(roll)) if usual_profile else 0
     return Gathering(present_count, eligible=len(roll), needed=needed)
 
@@ -67,7 +60,7 @@ def _count_attendees(tx: Transaction, meeting: Meeting) -> Gathering:
     if quorum_count := count_quorum(tx, meeting):
         max_present = max((session.present for session in quorum_count.sessions if session), default=0)
         return Gathering(max_present, quorum_count.eligible, quorum_count.needed)
-    attendees = list_present(list_marks_with_voters(tx, meeting))
+    attendees = list_present(tx.attendance.of_meeting(meeting.id))
     gathering = count_present(tx, meeting)
     attendee_count = _count_on_roll(tx, attendees, _list_roll(tx, meeting))
     return replace(gathering, present=attendee_count)
@@ -83,25 +76,17 @@ def _list_roll(tx: Transaction, meeting: Meeting) -> set[str]:
     return {unit.id for unit in units} - list_locked_out_units(tx)
 
 
-def _estimate_present(tx: Transaction, meeting: Meeting, roll: set[str]) -> int:
-    """Counts the units that were marked or have voted at the current session; during a break, at any session.
+def _list_in_session(tx: Transaction, meeting: Meeting) -> frozenset[int]:
+    """Returns the ids of the organisations at the running sessions, or during a break at any session.
 
     Those that have left do not count.
     """
     running_ids = {
         session.id for session in tx.sessions.of_meeting(meeting.id) if session.is_open_for_check_in(tx.now)
     }
-    marks = list_marks_with_voters(tx, meeting)
+    marks = tx.attendance.of_meeting(meeting.id)
     present = list_present(mark for mark in marks if not running_ids or mark.session_id in running_ids)
-    leaver_ids = list_early_leavers(tx, meeting)
-    # A secret vote does not reveal who has voted. But its turnout, less the eligible units that have left, is
-    # a lower bound for those present.
-    turnouts = (
-        tx.ballots.count_turnout(vote.id).cast - _count_on_roll(tx, leaver_ids, set(vote.rule.units))
-        for vote in list_votes_held(tx, meeting)
-        if is_show_of_hands(tx, vote) and vote.ended_at > tx.now - _RECENT_VOTE_WINDOW
-    )
-    return max([_count_on_roll(tx, present - leaver_ids, roll), *turnouts])
+    return present - list_early_leavers(tx, meeting)
 
 
 def _count_on_roll(tx: Transaction, organisation_ids: frozenset[int], roll: set[str]) -> int:

@@ -3,19 +3,18 @@
 The list has one entry for each organisation, and one for each of its people. In a club, each person is stored
 as an organisation, and has only that entry.
 
-A `Mark` is one record of attendance, and an open (not secret) ballot during a session also counts as one. A
-`Party` has the marks of one organisation, with those from its people's ballots in `ballots`.
+A `Mark` is one record of attendance, and a `Party` has the marks of one organisation.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER, Mark, Presence, find_expected, find_presences
+from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER, Mark, Presence, find_expected
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.places import Party
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.organisations import Organisation
-from bot.facts.hall import find_session_presences, list_early_leavers, list_marks_with_voters
+from bot.facts.hall import find_marked_presences, list_early_leavers
 from bot.facts.participants import list_participants
 from bot.facts.places import read_parties
 from bot.ports import Transaction
@@ -34,7 +33,6 @@ class Entry:
     presence: Presence | None
     """Their recorded presence, or None if they are not marked."""
     has_left: bool
-    has_voted: bool
 
     @property
     def key(self) -> str:
@@ -64,9 +62,7 @@ def list_roll_call_entries(tx: Transaction, meeting: Meeting, session: Session |
     """Returns the organisations and then their people, for one session or, with None, for all of them."""
     parties = read_parties(tx, meeting)
     sessions = [session] if session else tx.sessions.of_meeting(meeting.id)
-    session_ids = {one.id for one in sessions}
-    ballots = [one for party in parties.values() for one in party.ballots if one.session_id in session_ids]
-    organisation_presences = _find_organisation_presences(tx, meeting, session)
+    organisation_presences = find_marked_presences(tx, meeting, session)
     organisation_answers = find_expected(tx.sign_ups.registrations(meeting.id))
     person_answers = {
         one.member_id: PRESENCE_BY_ANSWER[one.answer]
@@ -74,7 +70,6 @@ def list_roll_call_entries(tx: Transaction, meeting: Meeting, session: Session |
         if one.member_id and one.answer
     }
     leaver_ids = list_early_leavers(tx, meeting, session)
-    voting_organisation_ids = {ballot.organisation_id for ballot in ballots}
     organisation_entries: dict[int, Entry] = {}
     for organisation in tx.organisations.all_listed():
         if organisation.person_id:  # a person who is a member in their own name
@@ -88,23 +83,12 @@ def list_roll_call_entries(tx: Transaction, meeting: Meeting, session: Session |
             answer=answer,
             presence=organisation_presences.get(organisation.id),
             has_left=organisation.id in leaver_ids,
-            has_voted=organisation.id in voting_organisation_ids,
         )
     attendees = _find_attendees(parties, sessions)
     return [
         *organisation_entries.values(),
-        *_list_people(tx, meeting, organisation_entries, person_answers, attendees, ballots),
+        *_list_people(tx, meeting, organisation_entries, person_answers, attendees),
     ]
-
-
-def _find_organisation_presences(
-    tx: Transaction, meeting: Meeting, session: Session | None
-) -> Mapping[int, Presence]:
-    """Returns the presence of each organisation that is marked or has voted, by its id."""
-    if session:
-        marked, voters = find_session_presences(tx, meeting, session)
-        return {**marked, **voters}
-    return find_presences(list_marks_with_voters(tx, meeting))
 
 
 def _find_attendees(parties: Mapping[int, Party], sessions: Sequence[Session]) -> dict[int, Mark]:
@@ -122,7 +106,6 @@ def _list_people(
     organisation_entries: Mapping[int, Entry],
     person_answers: Mapping[int, Presence],
     attendees: Mapping[int, Mark],
-    ballots: Sequence[Mark],
 ) -> Iterator[Entry]:
     """Yields an entry for each person, under their "home".
 
@@ -132,7 +115,6 @@ def _list_people(
     home_id_by_member = {
         member_id: home for member_id, home, _ in tx.days.list_people(meeting.id) if home is not None
     }
-    voter_ids = {ballot.member_id for ballot in ballots}
     absent_ids = {
         mark.member_id for mark in tx.attendance.of_meeting(meeting.id) if mark.presence is Presence.ABSENT
     }
@@ -150,5 +132,4 @@ def _list_people(
             answer=person_answers.get(member.id),
             presence=mark.presence if mark else default_presence,
             has_left=mark is not None and (mark.has_left or home.has_left),
-            has_voted=member.id in voter_ids,
         )

@@ -16,8 +16,7 @@ from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.history import Withdrawals, awaits_random_draw, read_withdrawals
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Ballot, Disclosure, Vote, determine_disclosure
-from bot.facts.hall import list_leavers_before_vote, list_meeting_voters
-from bot.facts.meetings import read_meeting
+from bot.facts.hall import list_leavers_before_vote
 from bot.facts.votes import list_excluded_units, map_organisation_units
 from bot.ports import Transaction
 from bot.ports.record import VOTE_CLOSED_EVENT
@@ -94,22 +93,18 @@ def find_withdrawals(tx: Transaction, vote: Vote) -> Withdrawals:
 def _count_present(tx: Transaction, vote: Vote) -> int:
     """Counts the units on the roll that were at the meeting before the close, except the excluded ones.
 
-    If the quorum or the majority is a share of those present, a unit that votes during a session is present
-    too. A unit that had left before the vote opened is never present.
+    A unit that had left before the vote opened is not present.
     """
     if vote.meeting_id is None:
         return 0
+    depends_on_presence = vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT
+    if depends_on_presence and vote.closed_at:
+        # A closed vote keeps the number that was logged when it closed.
+        for event in tx.log.list_since(vote.closed_at, VOTE_CLOSED_EVENT):
+            if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
+                return int(event.payload["present"])
     until = min(vote.closed_at or tx.now, vote.closes_at)
     present = list_present(tx.attendance.of_meeting(vote.meeting_id, until))
-    depends_on_presence = vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT
-    if depends_on_presence:
-        if vote.closed_at is None:
-            present |= list_meeting_voters(tx, read_meeting(tx, vote.meeting_id))
-        else:
-            # A closed vote keeps the number that was logged when it closed.
-            for event in tx.log.list_since(vote.closed_at, VOTE_CLOSED_EVENT):
-                if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
-                    return int(event.payload["present"])
-    present -= list_leavers_before_vote(tx, read_meeting(tx, vote.meeting_id), vote)
+    present -= list_leavers_before_vote(tx, vote.meeting_id, vote)
     present_units = set(map_organisation_units(tx, vote, present).values())
     return len(present_units.intersection(vote.rule.units) - list_excluded_units(tx, vote))

@@ -26,11 +26,10 @@ from bot.domain.spelling import fold_text, read_number
 from bot.facts.participants import list_participants
 from bot.facts.roll_call import Entry, list_roll_call_entries
 from bot.meetings.cards.attendance import format_entry_label
-from bot.meetings.cards.meetings import MAX_LISTED_NAMES
 from bot.meetings.leaving import list_sessions_to_leave
 from bot.meetings.online import can_join_online, drop_online_option
 from bot.requests import Args
-from bot.views import Button, Choice, Form, Input, Several, Text
+from bot.views import Button, Choice, Form, Input, Several
 
 MAX_ORGANISATIONS_PER_FORM = 100
 """More would not fit into a Teams card, or would make the web page too large."""
@@ -161,26 +160,23 @@ class AttendanceForm:
         preticks_awaited = not typed and (_TICK_ALL_FIELD in fields or self._is_first_roll_call(part))
         ticked = awaited if preticks_awaited else typed
 
-        # The present entries can be unticked. Somebody who has voted can leave, but cannot be marked as never
-        # present.
-        fixed_voters = [] if can_leave else [entry for entry in present if entry.has_voted]
-        removable = [entry for entry in present if entry not in fixed_voters]
-
         guests = self._list_guests(part_index)
         inputs = (
             *self._build_entry_inputs([*typed, *missing], ticked),
             *self._build_guests_input(guests, preticks_awaited=preticks_awaited),
             self._build_presence_menu(presence),
-            *self._build_present_input(removable),
+            *self._build_present_input(present),
         )
         buttons = self._build_shortcut_buttons(
             part_index, present, has_unticked_awaited=bool(awaited) and not preticks_awaited
         )
-        intro = self._render_intro(fixed_voters, is_prefilled=bool(awaited) and preticks_awaited)
+        intro = []
+        if awaited and preticks_awaited:
+            intro.append(self.ctx.l10n.text("Everyone who signed up is ticked. Untick anyone who is absent."))
         return replace(
             form,
             inputs=inputs,
-            args=(*form.args, (_INITIALLY_PRESENT_FIELD, _join_present_keys(removable, guests))),
+            args=(*form.args, (_INITIALLY_PRESENT_FIELD, _join_present_keys(present, guests))),
             intro=(*form.intro, *intro),
             others=tuple(buttons),
         )
@@ -239,16 +235,6 @@ class AttendanceForm:
         )
         # `said_by` is who made the mark. People who have checked themselves in do not count.
         return all(mark.said_by == mark.member_id for mark in part_marks)
-
-    def _render_intro(self, voters: Sequence[Entry], *, is_prefilled: bool) -> Iterator[Text]:
-        l10n = self.ctx.l10n
-        if is_prefilled:
-            yield l10n.text("Everyone who signed up is ticked. Untick anyone who is absent.")
-        if voters:
-            names = [entry.name for entry in voters[:MAX_LISTED_NAMES]]
-            yield self.ctx.muted(
-                "Counted as present because they voted: {names}.", names=l10n.join_some(names, len(voters))
-            )
 
     def _build_entry_inputs(self, entries: Sequence[Entry], ticked: Sequence[Entry]) -> Iterator[Input]:
         """Yields one list of checkboxes for the people among `entries`, and one for the organisations."""

@@ -12,7 +12,6 @@ from bot.domain.keys import Key
 from bot.domain.meetings.attendance import list_people_present, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import CHECK_IN_WINDOW
-from bot.facts.hall import list_marks_with_voters
 from bot.minutes.name_grammar import CHAIR_TITLE_PATTERN
 from bot.ports import Transaction
 
@@ -101,8 +100,7 @@ def _list_attendees(tx: Transaction, meeting: Meeting) -> set[int]:
     A roll-call of an organisation does not say which of its people came, so it only counts for an
     organisation that represents a single person.
     """
-    # A mark records somebody's attendance at a session. An open ballot during a session counts as one.
-    marks = list_marks_with_voters(tx, meeting)
+    marks = tx.attendance.of_meeting(meeting.id)
     organisations = tx.organisations.by_id()
     person_ids = (organisations[organisation_id].person_id for organisation_id in list_present(marks))
     attendees = set(filter(None, person_ids))

@@ -148,20 +148,15 @@ def list_for_roll_call(
 
 
 def find_recorded_presences(
-    registrations: Iterable[Registration], marks: Iterable[Mark], voter_ids: Iterable[int] = ()
+    registrations: Iterable[Registration], marks: Iterable[Mark]
 ) -> Mapping[int, Presence | None]:
     """Returns each organisation's presence as it is to be recorded, by its id.
 
-    None means that it signed up but was never marked. The organisations in `voter_ids` voted during a
-    session, so they were present whatever was marked. If nobody was marked at all, the registrations count.
+    None means that it signed up but was never marked. If nobody was marked at all, the registrations count.
     """
     expected = find_expected(registrations)
     presences = find_presences(marks)
-    if not presences:
-        return expected
-    signed_up = dict.fromkeys(expected)  # their value stays None unless it is overwritten below
-    unmarked_voters = find_unmarked_voters(expected, presences, voter_ids)
-    return {**signed_up, **presences, **unmarked_voters}
+    return {**dict.fromkeys(expected), **presences} if presences else expected
 
 
 def find_expected(registrations: Iterable[Registration]) -> Mapping[int, Presence]:
@@ -171,14 +166,3 @@ def find_expected(registrations: Iterable[Registration]) -> Mapping[int, Presenc
         for r in registrations
         if r.attendance is not Attendance.NO
     }
-
-
-def find_unmarked_voters(
-    expected: Mapping[int, Presence], marked: Mapping[int, Presence], voter_ids: Iterable[int]
-) -> Mapping[int, Presence]:
-    """Returns the presence of the organisations that voted without being marked as present.
-
-    They count as they signed up, or else as online.
-    """
-    unmarked = (o for o in voter_ids if marked.get(o, Presence.ABSENT) is Presence.ABSENT)
-    return {o: expected.get(o, Presence.ONLINE) for o in unmarked}

@@ -1,11 +1,10 @@
 """Works out where each person was during a meeting: in the room, online or absent.
 
-A person's “place” is such a `Presence`. It is inferred from their sign-up, their ballots and the attendance
-marks: a check-in marks one person, and a roll-call marks a whole organisation. Quorums do not use this
-module, because they count organisations.
+A person's “place” is such a `Presence`. It follows from the attendance marks: a check-in marks one person,
+and a roll-call marks a whole organisation. Quorums do not use this module, because they count organisations.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from bot.domain.meetings.attendance import Mark, Presence
@@ -22,14 +21,6 @@ class Party:
 
     marks: Sequence[Mark]
     """The organisation's roll-calls and check-ins, oldest first. A roll-call has no `member_id`."""
-    ballots: Sequence[Mark]
-    """A `Mark`, which is not stored, for each non-secret ballot that was cast during a session.
-
-    Its `said_by` is the voter's member id. Its `presence` is the one for which the organisation signed up, or
-    else online.
-    """
-    expected: Mapping[int, Presence]
-    """The presence for which each of its people signed up, by member id."""
     only_person: int | None
     """The id of the organisation's only member, or None if it has several.
 
@@ -40,8 +31,8 @@ class Party:
         """Returns the presence of each person who checked in or whom the secretariat listed, by member id."""
         marked_ids = {mark.member_id for mark in self.marks}
         session_ids = {mark.session_id for mark in self.marks}
-        marks_by_session = [self._find_in_session(session_id) for session_id in session_ids]
-        # A roll-call is not a check-in. `_find_in_session` applies it to `only_person`, so `marked_ids` is
+        marks_by_session = [self.find_attendees(session_id) for session_id in session_ids]
+        # A roll-call is not a check-in. `find_attendees` applies it to `only_person`, so `marked_ids` is
         # needed to keep only the people who have a mark of their own.
         people = {person for marks in marks_by_session for person in marks if person in marked_ids}
         presences = {}
@@ -50,26 +41,14 @@ class Party:
             presences[person] = choose_best_presence(mark.presence for mark in own_marks)
         return presences
 
-    def find_attendees(self, session_id: int) -> dict[int, Mark]:
-        """Returns the last mark of each person at a session, by member id.
-
-        For a person who voted but has no mark, it returns the mark that represents their ballot.
-        """
-        ballots = (ballot for ballot in self.ballots if ballot.session_id == session_id)
-        voters = {
-            voter_ballot.said_by: replace(voter_ballot, presence=self._infer_voter_presence(voter_ballot))
-            for voter_ballot in ballots
-        }
-        return voters | self._find_in_session(session_id)
-
     def list_departed(self) -> set[int]:
         """Returns the ids of the people who have left the last session that they attended."""
         last_marks: dict[int, Mark] = {}
-        for session_id in dict.fromkeys(mark.session_id for mark in (*self.marks, *self.ballots)):
+        for session_id in dict.fromkeys(mark.session_id for mark in self.marks):
             last_marks |= self.find_attendees(session_id)
         return {person for person, mark in last_marks.items() if mark.has_left}
 
-    def _find_in_session(self, session_id: int) -> dict[int, Mark]:
+    def find_attendees(self, session_id: int) -> dict[int, Mark]:
         """Returns the last mark of each person who is marked as present in a session, by member id."""
         last_marks: dict[int, Mark] = {}
         for mark in self.marks:
@@ -91,30 +70,3 @@ class Party:
     def find_roll_calls(self) -> dict[int, Presence]:
         """Returns the presence in the last roll-call of each session, by session id."""
         return {mark.session_id: mark.presence for mark in self.marks if mark.member_id is None}
-
-    def find_places(self, checked_in: Mapping[int, Presence]) -> dict[int, Presence]:
-        """Returns the presence of each person who checked in or voted, by member id.
-
-        `checked_in` covers the people of all organisations, because a voter may be a proxy from another one.
-        """
-        voters = {
-            ballot.said_by: checked_in.get(ballot.said_by) or self._infer_voter_presence(ballot)
-            for ballot in self.ballots
-        }
-        return voters | self.find_checked_in()
-
-    def _infer_voter_presence(self, ballot: Mark) -> Presence:
-        """Returns where a voter who has not checked in probably was.
-
-        The organisation's roll-call outweighs the voter's own sign-up, unless the roll-call may have meant a
-        colleague. With neither, the organisation's sign-up counts, which is in `ballot.presence`.
-        """
-        own_sign_up = self.expected.get(ballot.said_by)
-        roll_call = choose_best_presence(self.find_roll_calls().values())
-        if roll_call is Presence.ABSENT:  # also if there was no roll-call
-            return own_sign_up or ballot.presence
-        presences = {**self.expected, **self.find_checked_in()}
-        # If one of the organisation's people was where the roll-call says, it may have meant that person.
-        if own_sign_up and roll_call in presences.values():
-            return own_sign_up
-        return roll_call

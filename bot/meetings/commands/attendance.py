@@ -184,7 +184,7 @@ def _explain_leaving(
 ) -> Iterator[Text | Button]:
     """Explains what leaving means, and offers to remove the leavers from the attendance altogether.
 
-    The offer leaves out those whose ballot shows that they were there.
+    The offer leaves out those for whom a ballot was entered in the room.
     """
     yield ctx.l10n.text(
         "Anyone who has left no longer counts towards the quorum. "
@@ -192,9 +192,7 @@ def _explain_leaving(
     )
     # By organisation id, a vote in which somebody in the room has entered a ballot on its behalf.
     entered_votes = find_entered_votes(ctx.tx, meeting, session)
-    removable_entries = [
-        entry for entry in leavers if not (entry.has_voted or entry.organisation.id in entered_votes)
-    ]
+    removable_entries = [entry for entry in leavers if entry.organisation.id not in entered_votes]
     if 0 < len(removable_entries) <= MAX_ORGANISATIONS_PER_FORM:
         if len(removable_entries) > 1:
             label = ctx.l10n.words("Remove these attendance records")

@@ -6,10 +6,9 @@ about a whole organisation. A correction adds marks until the derived presence i
 allow for these rules:
 
 - In each session, the last mark counts. Across sessions, “in the room” beats “online”, which beats “absent”.
-- A person who cast an open (not secret) ballot during a session was present.
 - If an organisation has only one member (`only_person`), its roll-call also says where that person was.
 
-A `Party` has the marks, ballots and sign-ups of one organisation. An `Entry` is one line of the attendance
+A `Party` has the marks of one organisation. An `Entry` is one line of the attendance
 list: an organisation or one of its people.
 """
 
@@ -204,13 +203,10 @@ class _Correction:
     def correct_person(self, person_id: int, name: str, presence: Presence) -> list[int]:
         """Sets a person's presence, and returns the ids of the organisations for which they are listed.
 
-        Refuses to mark them as absent if a ballot shows that they were there.
+        Refuses to mark them as absent if a ballot was entered for them in the room.
         """
         # A proxy can be listed for several organisations.
         organisation_ids = [party_id for party_id, people in self._presences.items() if person_id in people]
-        ballots = (ballot for party_id in organisation_ids for ballot in self._parties[party_id].ballots)
-        if presence is Presence.ABSENT and any(ballot.member_id == person_id for ballot in ballots):
-            raise Refusal("{person} voted during the meeting, so they count as present.", person=name)
         if not organisation_ids:
             own_organisation_id = self._organisation_id_by_member.get(person_id)
             if own_organisation_id is None:
@@ -228,9 +224,7 @@ class _Correction:
         if self._is_already_correct(organisation_id, person_id, presence):
             return
         party = self._parties[organisation_id]
-        session_ids = {
-            mark.session_id for mark in (*party.marks, *party.ballots) if mark.member_id == person_id
-        }
+        session_ids = {mark.session_id for mark in party.marks if mark.member_id == person_id}
         session_ids |= self._correct_roll_calls(organisation_id, person_id, presence)
         for session_id in sorted(session_ids) or [self._last_session_id]:
             self._mark(session_id, organisation_id, presence, person_id)

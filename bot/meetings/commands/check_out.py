@@ -5,7 +5,7 @@ check-in marks them as absent instead. Leaving has no command of its own: `atten
 the answer “no”.
 
 A “mark” records the attendance of a person or a whole organisation at one session, and `said_by` is the
-member who made it. A `Party` has the marks and ballots of one organisation. People can leave a session that
+member who made it. A `Party` has the marks of one organisation. People can leave a session that
 is in progress or, during a break, the last one.
 """
 
@@ -98,15 +98,12 @@ def _list_cancellable_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
 
 
 def _is_only_self_reported(party: Party, session: Session, member_id: int) -> bool:
-    """Whether the member has marks in the session, made all of them personally, and did not vote in it."""
-    has_voted = any(
-        (ballot.session_id, ballot.member_id) == (session.id, member_id) for ballot in party.ballots
-    )
+    """Whether the member has marks in the session, and made all of them personally."""
     # A mark for the whole organisation has no member id. It is about this member if they are its only one.
     marked_ids = (member_id, None) if party.only_person == member_id else (member_id,)
     marks = [mark for mark in party.marks if mark.session_id == session.id and mark.member_id in marked_ids]
     author_ids = {mark.said_by for mark in marks}
-    return not has_voted and author_ids == {member_id}
+    return author_ids == {member_id}
 
 
 def _require_own_check_in(ctx: Context) -> None:

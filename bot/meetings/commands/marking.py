@@ -24,7 +24,6 @@ from bot.domain.meetings.sessions import CHECK_IN_WINDOW, Session
 from bot.domain.people.organisations import Organisation
 from bot.domain.refusal import Refusal
 from bot.facts.entered_ballots import find_entered_votes
-from bot.facts.hall import list_marks_with_voters, list_session_voters
 from bot.facts.meetings import list_attendees
 from bot.facts.minutes import are_minutes_unsent
 from bot.facts.places import read_parties
@@ -59,28 +58,11 @@ def mark_entries(
         lines.append(
             ctx.l10n.text("The following have also been signed up for the meeting: {names}.", names=names)
         )
-    if is_absent:
-        lines += _render_remaining_voters(ctx, meeting, session, entries)
     present_ids = [] if is_absent else [organisation.id for organisation in organisations]
     # The voters of an open vote are already fixed, so a note names those who have come too late for it.
     for vote in list_open_votes(ctx.tx):
         lines += render_latecomers(ctx.tx, vote, present_ids, ctx.l10n)
     return lines
-
-
-def _render_remaining_voters(
-    ctx: Context, meeting: Meeting, session: Session, absent_entries: Sequence[Entry]
-) -> list[Text]:
-    """Names those who were marked as absent, but still count as present because of an open ballot."""
-    voter_ids = list_session_voters(ctx.tx, meeting, session)
-    names = [
-        entry.full_name
-        for entry in absent_entries
-        if entry.organisation.id in voter_ids and (entry.person_id is None or entry.has_voted)
-    ]
-    if not names:
-        return []
-    return [ctx.l10n.text("Counted as present because they voted: {names}.", names=_join_names(ctx, names))]
 
 
 def _store_marks(
@@ -230,7 +212,7 @@ def _list_mistaken_sign_ups(ctx: Context, meeting: Meeting) -> set[int]:
     )
     last_sources = {int(payload["organisation"]): payload.get("source") for payload in payloads}
     signed_up_ids = list_coming(ctx.tx.sign_ups.registrations(meeting.id))
-    present_ids = list_present(list_marks_with_voters(ctx.tx, meeting))
+    present_ids = list_present(ctx.tx.attendance.of_meeting(meeting.id))
     signed_up_by_mark = {
         signed_up_id for signed_up_id in signed_up_ids if last_sources.get(signed_up_id) == _ROLL_CALL_SOURCE
     }
