@@ -74,6 +74,7 @@ profiles:
   by-mail:                            # between meetings; the secretariat can enter paper ballots
     name: {en: Decision by mail, fr: Décision par correspondance, es: Decisión por correspondencia}
     body: plenary
+    roll: everybody
     window: 7d
     shortest: 7d
     recorded: yes

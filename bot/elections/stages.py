@@ -13,7 +13,6 @@ candidates.
 """
 
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from dataclasses import replace
 
 from bot.commands.due_timers import TimerHandlers
@@ -56,8 +55,10 @@ from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.ports.votes import Seals
 from bot.views import Spans, plain
+from bot.votes.automatic_opening import wait_for_room
 from bot.votes.opening import open_vote, schedule_vote
 from bot.votes.options import build_yes_no_options
+from bot.votes.room import RoomNotReady
 
 
 def close_nominations_if_due(tx: Transaction, election_id: int, localizers: Localizers, seals: Seals) -> None:
@@ -105,10 +106,12 @@ def end_nominations(
     if not should_open:
         return
     for vote in facts.list_current_votes(tx, election):
-        # If opening is refused, the vote stays a draft. `_draft_vote` has already asked the secretariat to
-        # open it.
-        with suppress(Refusal):
+        try:
             open_vote(tx, with_meeting_deadline(tx, election, vote), seals, actor_id=None)
+        except RoomNotReady as obstacle:
+            wait_for_room(tx, vote, obstacle)
+        except Refusal:
+            continue  # it stays a draft, and `_draft_vote` has already asked the secretariat to open it
 
 
 def draft_votes_or_settle(

@@ -80,6 +80,8 @@ class TimerKind(StrEnum):
     """Runs a vote's random draw without the number that the chair should have entered."""
     VOTE_OBJECTIONS = "vote-objections"
     """Lets objections to minutes lapse, and sends reminders about them."""
+    VOTE_AWAITS_ROOM = "vote-awaits-room"
+    """Tries again to open a vote of those present."""
     VOTE_OPEN = "vote-open"
     VOTE_REQUESTS = "vote-requests"
     """Does nothing. Only earlier versions set it."""

@@ -47,6 +47,7 @@ from bot.meetings.announcements import (
 )
 from bot.meetings.briefing import BriefingCopy, LateBriefing, ScheduledBriefing
 from bot.meetings.calendar_invitations import CalendarInvitation
+from bot.meetings.cards.check_ins import CheckInAsked, CheckInOverruled
 from bot.meetings.cards.missing import MissingItemsReminder
 from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes
 from bot.meetings.cards.routine import FinalResultsNotice, PublishMinutesNotice
@@ -115,6 +116,7 @@ from bot.votes.cards.officers import (
     VoteWithoutResult,
 )
 from bot.votes.cards.result_notices import OwnVoteResult, VoteResult
+from bot.votes.cards.room import VoteAwaitsQuorum
 from bot.votes.cards.version_choice import NewerVersionPublished
 from bot.votes.group_notices import GroupVoteOpened
 from bot.votes.poll_notices import DatePollClosed, PollCorrected, PollOpened, PollReminder
@@ -179,6 +181,8 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     ChannelHasOutsiders,
     ChannelRequested,
     ChannelUnlinked,
+    CheckInAsked,
+    CheckInOverruled,
     ClaimConfirmed,
     ClaimMade,
     ClaimRefused,
@@ -263,6 +267,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     UpdateReplied,
     UpdateSuggested,
     UpdateUnposted,
+    VoteAwaitsQuorum,
     VoteCancelled,
     VoteClosedInOutage,
     VoteExtended,

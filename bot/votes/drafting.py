@@ -33,6 +33,7 @@ from bot.facts.agenda import resolve_item_state, was_on_agenda
 from bot.facts.automatic_items import add_automatic_items
 from bot.facts.channel_people import find_channel_with_people_to_add
 from bot.facts.hall import find_voting_meeting
+from bot.facts.item_votes import fit_profile, is_for_those_present
 from bot.facts.questions import NEVER_MIND_BUTTON
 from bot.facts.routine import find_vote_item, is_step_automatic
 from bot.facts.versions import find_newer_version, is_expected_to_open
@@ -51,6 +52,7 @@ from bot.votes.lookup import can_be_added_to_agenda, is_private_draft, may_chang
 from bot.votes.missing_file import render_missing_file_warning
 from bot.votes.opening import find_opening_obstacle
 from bot.votes.reach import render_draft_reach
+from bot.votes.room import ASK_ALL_COMMAND
 from bot.votes.second_profiles import render_second_profiles
 from bot.votes.switching import find_switch_obstacle
 from bot.votes.voter_rolls import build_roll, list_units_without_voter
@@ -163,7 +165,7 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile, *, notices: Sequen
     tx = ctx.tx
     l10n = ctx.l10n
     number = str(vote.id)
-    units = build_roll(tx, vote, profile)
+    units = build_roll(tx, vote, fit_profile(tx, vote, profile))
     units_without_voter = list_units_without_voter(tx, vote, units)
     # The offer is the button *Open voting*, a text that says why there is no such button, or None.
     opening_offer = offer_opening(ctx, vote)
@@ -210,6 +212,8 @@ def _list_main_buttons(ctx: Context, vote: Vote, open_button: Button | None) -> 
     is_rerun = ctx.tx.vote_history.find_original_id(vote.id) is not None
     if not is_rerun:  # the text of a rerun is fixed
         buttons.append(ctx.button("Edit", "redraft", str(vote.id), form=True))
+    if is_for_those_present(ctx.tx, vote):
+        buttons.append(ctx.button("Ask all members instead", ASK_ALL_COMMAND, str(vote.id)))
     return buttons
 
 

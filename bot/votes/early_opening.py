@@ -9,7 +9,7 @@ from dataclasses import replace
 from bot.commands.context import Context
 from bot.domain.profiles import Body, Profile, Roll
 from bot.domain.votes.votes import Vote
-from bot.facts.item_votes import is_before_item
+from bot.facts.item_votes import is_before_item, is_for_those_present
 from bot.ports import Transaction
 from bot.views import Style
 from bot.votes.cards.questions import quote_question
@@ -18,12 +18,18 @@ from bot.votes.voter_rolls import build_roll
 
 
 def warn_of_early_opening(ctx: Context, draft: Vote) -> None:
-    """Asks for confirmation if a member who arrives in time for the vote's item could no longer vote."""
+    """Asks for confirmation if the vote would have other voters than at its item."""
     l10n = ctx.l10n
     profile = read_profile(ctx.tx, draft)
-    if not (is_before_item(ctx.tx, draft) and _leaves_out_members(ctx.tx, draft, profile)):
+    if not is_before_item(ctx.tx, draft):
         return
-    if profile.roll is Roll.PRESENT:
+    if is_for_those_present(ctx.tx, draft):
+        warning = l10n.text(
+            "All members will be able to vote from now on, not only those at the meeting.", Style.NOTICE
+        )
+    elif not _leaves_out_members(ctx.tx, draft, profile):
+        return
+    elif profile.roll is Roll.PRESENT:
         warning = l10n.text("Members who arrive after the vote opens will not be able to vote.", Style.NOTICE)
     else:
         warning = l10n.text(

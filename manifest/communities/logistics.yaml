@@ -497,6 +497,7 @@ profiles:
     name: {en: Decision by mail, fr: Décision par correspondance, es: Decisión por correspondencia}
     body: plenary
     for: [plenary]
+    roll: everybody                   # every organisation with a vote, also if it has not signed up for a meeting
     threshold: {share: more than 1/2, base: decided}
     quorum: {of: cast, share: more than 1/2}
     secrecy: open

@@ -264,6 +264,7 @@ agenda_items = table(
     Column("usual", Text),
     optional_instant_column("timed_at"),
     Column("series_id", Id),
+    Column("asks_all_members", Flag, nullable=False, server_default="0"),
     Index("uq_agenda_items_usual", "meeting_id", "usual", unique=True),
     Index("uq_agenda_items_series", "meeting_id", "series_id", unique=True),
     never_reuse_ids=True,
@@ -278,6 +279,7 @@ agenda_items = table(
 - `placed_at` is when a person last ordered the agenda, and `timed_at` is when one last set the item's
   duration.
 - `series_id` refers to `item_series`.
+- `asks_all_members` says that a club's vote or election at this item is not only for those present.
 """
 
 

@@ -11,11 +11,10 @@ from adapters.web.site import Site
 from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit, sanitise_path
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
-from bot.domain.profiles import Profile
-from bot.domain.votes.drafts import calculate_deadline
 from bot.domain.votes.rights import OPEN_ACTION_BY_BODY
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import opens_with_meeting
+from bot.facts.item_votes import fit_profile, is_for_those_present
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Spans, Style, Text
@@ -71,7 +70,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
     if profile is None or not may_change_draft(tx, reader, vote):
         return None
     # The voter list. Its entries are called units, and are usually organisations.
-    eligible_voters = build_roll(tx, vote, profile)
+    eligible_voters = build_roll(tx, vote, fit_profile(tx, vote, profile))
     group = tx.groups.get(vote.group_id)
     may_open = has_vote_right(reader, OPEN_ACTION_BY_BODY, vote)
     obstacle = find_opening_obstacle(tx, vote) if may_open else None
@@ -96,7 +95,8 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
             *(missing_file if visit.stores_files else ()),
             *backgrounds.render_full_background(tx, vote, l10n, RELATIVE_BASE_URL),
         ),
-        "until": _describe_voting_period(tx, vote, profile, visit),
+        "until": _describe_voting_period(tx, vote, visit),
+        "is_for_those_present": is_for_those_present(tx, vote),
         "options": [
             name_option_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options
         ],
@@ -120,14 +120,16 @@ def _is_warning(part: Element) -> bool:
     return isinstance(part, Text) and part.style is Style.NOTICE
 
 
-def _describe_voting_period(tx: Transaction, vote: Vote, profile: Profile, visit: Visit) -> Spans:
+def _describe_voting_period(tx: Transaction, vote: Vote, visit: Visit) -> Spans:
     """Says how long the vote will be open if it starts now or with its meeting."""
     l10n = visit.l10n
     if vote.opens_at is not None and vote.opens_at > tx.now:
         if not opens_with_meeting(tx, vote):
             return l10n.say("Voting opens when the meeting reaches this item")
         return l10n.say("Opens {at}. Closes {until}.", at=vote.opens_at, until=vote.closes_at)
-    closes_at = calculate_deadline(vote, profile, tx.now)
+    if at_item := drafts.describe_voting_at_item(tx, vote, l10n):
+        return at_item
+    closes_at = drafts.calculate_draft_deadline(tx, vote)
     at = format_local_time(closes_at, visit.zone, l10n.language)
     if closes_at <= tx.now:
         return l10n.say("The deadline ({at}) has already passed. Choose a later one.", at=at)

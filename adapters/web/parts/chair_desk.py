@@ -30,13 +30,14 @@ from bot.domain.meetings.meeting_progress import Progress, find_progress, is_und
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.spelling import hash_text
-from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts.agenda import build_timetable
 from bot.facts.early_close import is_show_of_hands_complete
 from bot.facts.hall import find_show_of_hands_profile, is_show_of_hands, list_early_leavers
+from bot.facts.item_votes import list_item_drafts
 from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
 from bot.facts.routine import opens_with_item
-from bot.facts.votes import list_open_votes
+from bot.facts.votes import find_draft_command, list_open_votes
 from bot.meetings.cards.chairing import build_next_buttons, describe_next_item
 from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
@@ -44,12 +45,13 @@ from bot.minutes.cards.actions import render_action
 from bot.minutes.cards.decisions import build_decision_badge, describe_decision_with_hands
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
-from bot.views import Actions, Button, Element
+from bot.views import Actions, Button, Element, plain
 from bot.votes.cards.closing_buttons import build_closing_buttons
 from bot.votes.cards.entered_ballots import build_enter_ballot_buttons
 from bot.votes.cards.questions import describe_question
 from bot.votes.cards.results import describe_outcome
 from bot.votes.opening import find_opening_obstacle
+from bot.votes.room import RoomNotReady, is_waiting_for_room
 
 MAX_OTHER_VOTES = 3
 """How many open votes of other items the desk shows."""
@@ -105,7 +107,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         ),
         "notes": build_notes(tx, item, visit) if item else None,
         "rows": _list_outcome_rows(tx, proceedings, visit),
-        "draft": _describe_draft(tx, item, visit),
+        "drafts": [_describe_draft(tx, vote, visit) for vote in list_item_drafts(tx, item)] if item else [],
         "panels": [_build_chair_panel(tx, meeting, vote, visit) for vote in room_votes],
         "other_panels": [
             _build_chair_panel(tx, meeting, vote, visit) for vote in other_votes[:MAX_OTHER_VOTES]
@@ -182,18 +184,23 @@ def _list_outcome_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) 
     return rows
 
 
-def _describe_draft(tx: Transaction, item: Item | None, visit: Visit) -> Content | None:
-    """Describes the item's own vote if it is still a draft.
-
-    If the draft cannot be opened, the description says why.
-    """
-    if not (item and item.source and item.source.kind is SourceKind.VOTE):
-        return None
-    vote = tx.votes.get(item.source.id)
-    if vote is None or vote.state is not VoteState.DRAFT:
-        return None
+def _describe_draft(tx: Transaction, vote: Vote, visit: Visit) -> Content:
+    """Describes a draft of the item. If it cannot be opened, the description says why, and what can help."""
+    l10n = visit.l10n
     obstacle = find_opening_obstacle(tx, vote)
-    return {"number": vote.id, "obstacle": visit.l10n.explain(obstacle) if obstacle else None}
+    remedies = obstacle.buttons if isinstance(obstacle, RoomNotReady) else ()
+    may_mark = has_right(tx, expect(visit.member), Action.ADMINISTER)
+    return {
+        "number": vote.id,
+        "obstacle": l10n.explain(obstacle) if obstacle else None,
+        "is_waiting": is_waiting_for_room(tx, vote),
+        "remedies": [
+            Button(plain(l10n.phrase(label)), command, args)
+            for label, command, args in remedies
+            if may_mark or command != "attendance"
+        ],
+        "view": find_draft_command(tx, vote),
+    }
 
 
 def _split_open_votes(

@@ -111,6 +111,8 @@ class Item:
     """When a person last changed its length."""
     series_id: int | None = None
     """The `ItemSeries` to which it belongs. That series may have been stopped since."""
+    asks_all_members: bool = False
+    """Whether a club's vote or election at this item is for all members, and not only for those present."""
 
     @property
     def source_kind(self) -> SourceKind | None:

@@ -166,3 +166,27 @@ def find_expected(registrations: Iterable[Registration]) -> Mapping[int, Presenc
         for r in registrations
         if r.attendance is not Attendance.NO
     }
+
+
+def find_overruled_check_ins(marks: Sequence[Mark]) -> dict[int, Mark]:
+    """Returns the marks with which others have ended somebody's own check-in, by that person's member id.
+
+    `marks` are those of one session in a club, where each organisation is one person.
+    """
+    checked_in: dict[int, int] = {}
+    overruled: dict[int, Mark] = {}
+    for mark in marks:
+        is_own = mark.said_by in (mark.member_id, checked_in.get(mark.organisation_id))
+        is_present = mark.presence is not Presence.ABSENT and not mark.has_left
+        if is_own and is_present:
+            checked_in[mark.organisation_id] = mark.said_by
+        person_id = checked_in.get(mark.organisation_id)
+        if person_id is None:
+            continue
+        if is_own or is_present:
+            overruled.pop(person_id, None)
+        else:
+            overruled.setdefault(person_id, mark)
+        if is_own and not is_present:
+            del checked_in[mark.organisation_id]
+    return overruled

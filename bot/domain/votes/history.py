@@ -28,6 +28,8 @@ class StepKind(StrEnum):
     OPENED = "opened"
     LEFT_OUT = "left-out"
     """The step's member was left off the roll, because they may be the same person as another voter."""
+    MARKED_ABSENT = "marked-absent"
+    """The step's member was left off the roll, because a secretary had overruled their check-in."""
     RECUSED = "recused"
     MERGED = "merged"
     """A unit was removed from the roll, because it was a second profile of another voter."""

@@ -22,7 +22,7 @@ from bot.domain.prose import ProseLine, Run
 from bot.facts.agenda import list_agenda_items
 from bot.facts.briefing import list_meeting_updates, list_presentations
 from bot.facts.calendar_buttons import add_to_calendar_button
-from bot.facts.item_votes import predict_room_minutes
+from bot.facts.item_votes import is_item_for_those_present, predict_room_minutes
 from bot.facts.meetings import find_own_answer, is_signed_up
 from bot.facts.reports import list_groups_without_report, list_reports
 from bot.groups.cards.reports import name_report_state, render_figures
@@ -84,20 +84,24 @@ def _render_summary(
 
 
 def render_early_close_notes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Text]:
-    """Tells a club which votes can be closed early during its meeting.
+    """Tells a club which votes are only for those present, and which others its meeting can close early.
 
     Otherwise absent members would count on having several days to vote.
     """
     if not tx.community.is_club or not can_be_edited(meeting, tx.now):
         return []
+    room_titles = []
     titles_by_minutes: dict[int, list[str]] = {}
     for item in list_agenda_items(tx, meeting):
         # How long the item's vote must be open before the meeting can close it, or 0 if it cannot close
         # early.
         if minutes := predict_room_minutes(tx, item):
             title = l10n.excerpt(name_item(tx, item, l10n), MAX_TITLE_EXCERPT_LENGTH)
-            titles_by_minutes.setdefault(minutes, []).append(title)
-    return [
+            if is_item_for_those_present(tx, item):
+                room_titles.append(title)
+            else:
+                titles_by_minutes.setdefault(minutes, []).append(title)
+    notes = [
         l10n.text(
             "During the meeting, voting on these items can be closed after {minutes} minutes: {titles}",
             Style.MUTED,
@@ -106,6 +110,10 @@ def render_early_close_notes(tx: Transaction, meeting: Meeting, l10n: Localizer)
         )
         for minutes, names in titles_by_minutes.items()
     ]
+    if room_titles:
+        titles = " · ".join(room_titles)
+        notes.insert(0, l10n.text("Those at the meeting will vote on: {titles}", Style.MUTED, titles=titles))
+    return notes
 
 
 def describe_member_duties(

@@ -22,13 +22,15 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.commands.registry import Router
 from bot.commands.values import list_similar_organisations, resolve_values
-from bot.domain.meetings.attendance import Presence
+from bot.domain.keys import join_key
+from bot.domain.meetings.attendance import Presence, find_overruled_check_ins
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.facts.entered_ballots import find_entered_votes
+from bot.facts.hall import list_current_marks
 from bot.facts.meetings import find_current_meeting, find_session_number
 from bot.facts.roll_call import Entry, list_roll_call_entries
 from bot.meetings.attendance_form import (
@@ -46,6 +48,7 @@ from bot.meetings.attendance_form import (
     read_part_index,
 )
 from bot.meetings.cards.attendance import render_roll_call
+from bot.meetings.cards.check_ins import CheckInOverruled
 from bot.meetings.cards.sessions import format_session_name
 from bot.meetings.commands.marking import mark_entries, mark_guests, mark_leavers
 from bot.meetings.leaving import list_sessions_to_leave
@@ -167,8 +170,17 @@ def _take_attendance(
             summary, *mark_notes = mark_entries(ctx, meeting, session, marked_entries, presence)
             mark_lines.append(summary)
             notes += mark_notes
+    _tell_overruled(ctx, meeting)
     mark_lines += mark_guests(ctx, meeting, ticks.guests, chosen_presence or Presence.IN)
     return mark_lines, notes
+
+
+def _tell_overruled(ctx: Context, meeting: Meeting) -> None:
+    """Tells a club's members whose own check-in has just been overruled, so that they can still vote."""
+    marks = list_current_marks(ctx.tx, meeting) if ctx.tx.community.is_club else []
+    for member_id, mark in find_overruled_check_ins(marks).items():
+        key = join_key(CheckInOverruled.name, mark.session_id, mark.at)
+        CheckInOverruled(meeting.id).send(ctx.tx, [member_id], key=key)
 
 
 def _means_leaving(ctx: Context, meeting: Meeting, session: Session) -> bool:

@@ -22,6 +22,7 @@ from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import Rank
@@ -101,6 +102,9 @@ def _find_meeting(ctx: Context) -> Meeting:
     text = ctx.text("meeting")
     is_number = text.isdecimal()
     is_name = bool(text) and not is_number and not ctx.find_choice("attendance", Attendance, text)
+    named_meeting = ctx.tx.meetings.get(ctx.number("meeting")) if is_number else None
+    if named_meeting and is_under_way(named_meeting, ctx.now):  # it may be overrunning
+        return named_meeting
     if is_number or is_name:
         return require_coming_meeting(ctx)
     next_meeting = next(iter(ctx.tx.meetings.upcoming()), None)
@@ -108,8 +112,10 @@ def _find_meeting(ctx: Context) -> Meeting:
 
 
 def _list_open_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
-    """Returns the sessions that are open for check-in."""
+    """Returns the sessions that are open for check-in. While the meeting overruns, the last one is."""
     sessions = ctx.tx.sessions.of_meeting(meeting.id)
+    if meeting.ends_at <= ctx.now:
+        return [*sessions[-1:]]
     return [session for session in sessions if session.is_open_for_check_in(ctx.now)]
 
 

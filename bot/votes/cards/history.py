@@ -15,6 +15,7 @@ from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import NO
 from bot.domain.counting.random_draw import hash_commitment
 from bot.domain.expecting import expect
+from bot.domain.profiles import Body
 from bot.domain.votes import history
 from bot.domain.votes.consensus import is_lapse, is_outage_extension
 from bot.domain.votes.votes import Result, Vote, VoteState
@@ -25,11 +26,16 @@ from bot.ports import Transaction
 from bot.views import Code, Element, Moment, Spans, Style, Text, join_facts
 from bot.votes.cards.ballots import name_option
 
+MAX_NAMED_MEMBERS = 20
+
 _STEP_LABELS = {
     history.StepKind.DRAFTED: gettext_noop("drafted"),
     history.StepKind.SCHEDULED: gettext_noop("scheduled to open with the meeting"),
     history.StepKind.OPENED: gettext_noop("opened"),
     history.StepKind.LEFT_OUT: gettext_noop("left off the voter list (possible duplicate profile)"),
+    history.StepKind.MARKED_ABSENT: gettext_noop(
+        "left off the voter list (marked as absent after checking in)"
+    ),
     history.StepKind.RECUSED: gettext_noop("{unit} recused (conflict of interest)"),
     history.StepKind.MERGED: gettext_noop("{unit} removed from the voter list (duplicate profile)"),
     history.StepKind.INHERITED: gettext_noop("voting rights of {unit} moved to the merged profile"),
@@ -236,4 +242,22 @@ def render_vetoes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
             "Vetoed by {organisation}: “{reason}”", organisation=name_unit(tx, vote, unit), reason=reason
         )
         for unit, reason in history.list_vetoes(tx.vote_history.steps(vote.id), opponents_by_unit).items()
+    ]
+
+
+def render_left_out(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
+    """Names the members of a club who are not on the roll because of something that a secretary did."""
+    if not (vote.rule.people and vote.rule.body == Body.PLENARY):
+        return []
+    steps = tx.vote_history.steps(vote.id)
+    absent_ids = [step.member_id for step in steps if step.kind is history.StepKind.MARKED_ABSENT]
+    names = [member.name for member in tx.people.list_by_ids([*filter(None, absent_ids)])]
+    if not names:
+        return []
+    return [
+        l10n.text(
+            "Marked as absent after checking in, and so not asked: {names}.",
+            Style.MUTED,
+            names=l10n.join_some(names[:MAX_NAMED_MEMBERS], len(names)),
+        )
     ]

@@ -140,6 +140,7 @@ def render_question_context(tx: Transaction, vote: Vote, l10n: Localizer, url: s
         *render_background_excerpt(tx, vote, l10n, url),
         *endorsements.render_voted_minutes_link(tx, vote, l10n, url),
         *remarks.render_doubts(tx, vote, l10n),
+        *history.render_left_out(tx, vote, l10n),
         *render_meeting_close_warning(tx, vote, l10n),
     )
 

@@ -61,7 +61,8 @@ from bot.votes.lookup import (
     lock_vote_as_opener,
     require_vote,
 )
-from bot.votes.opening import build_quorum_refusal, read_profile
+from bot.votes.opening import read_profile
+from bot.votes.room import build_quorum_refusal
 from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
@@ -308,7 +309,7 @@ def _draft_rerun(ctx: Context, vote: Vote, reason: str) -> Vote:
     draft = tx.votes.add_draft(
         vote.group_id,
         member_id,
-        vote.rule.for_new_draft(),
+        replace(vote.rule.for_new_draft(), roll=profile.roll),
         closes_at,
         opens_at,
         vote.meeting_id,
