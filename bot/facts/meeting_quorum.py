@@ -59,14 +59,19 @@ def read_current_quorum_rule(tx: Transaction) -> MeetingQuorum | None:
     return MeetingQuorum(usual_profile.quorum, frozenset(non_voters))
 
 
+def find_quorum_rule(tx: Transaction, meeting: Meeting) -> MeetingQuorum | None:
+    """Returns a meeting's quorum rule, with the members who had no vote. None if it has none."""
+    rule = tx.days.find_quorum(meeting.id)
+    is_recent = tx.now < meeting.ends_at + MAX_OVERRUN
+    return read_current_quorum_rule(tx) if rule is None and is_recent else rule
+
+
 def count_quorum(tx: Transaction, meeting: Meeting) -> QuorumCount | None:
     """Counts the voters at each session of a meeting against its quorum.
 
     Returns None if attendance was not taken, or if no quorum rule is stored for a meeting that is over.
     """
-    rule = tx.days.find_quorum(meeting.id)
-    if rule is None and tx.now < meeting.ends_at + MAX_OVERRUN:
-        rule = read_current_quorum_rule(tx)
+    rule = find_quorum_rule(tx, meeting)
     marks = tx.attendance.of_meeting(meeting.id)
     marked_session_ids = {mark.session_id for mark in marks}
     if rule is None or not marked_session_ids:

@@ -56,6 +56,8 @@ def describe_affiliation(tx: Transaction, member: Member, l10n: Localizer) -> Sp
     name = Strong(organisation.name)
     if represented is None:
         return l10n.say("You work for {organisation}.", organisation=name)
+    if represented.is_person and not represented.votes:
+        return l10n.say("You are a member without a vote.")
     if represented.votes:
         return l10n.say("You vote on behalf of {organisation}.", organisation=name)
     return l10n.say("You vote on behalf of {organisation}, but only in group votes.", organisation=name)

@@ -16,6 +16,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation, UnlistedReason
 from bot.domain.people.people import Member
 from bot.people.claims import end_claim, finish_confirmation
+from bot.people.voting_rights import merge_voting_rights
 from bot.ports import Transaction
 
 
@@ -85,6 +86,7 @@ def merge_personal_memberships(tx: Transaction, duplicate: Member, survivor: Mem
     else:
         tx.delegations.end_all(duplicate.id)
     tx.merge_personal_memberships(ended.id, kept.id)
+    merge_voting_rights(tx, ended, kept)
 
 
 def convert_memberships(tx: Transaction) -> None:

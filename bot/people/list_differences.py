@@ -16,6 +16,7 @@ from bot.domain.people.people_lists import PersonLine
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Problem
+from bot.facts.voting_rights import find_club_membership
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
 
@@ -56,6 +57,9 @@ def compare_person(tx: Transaction, line: PersonLine, entry: PlannedPerson) -> I
     yield from _compare(line.line, entry.name, "mail", line.mail, "" if stays_without_mail else entry.mail)
     language = member.language if member else entry.language
     yield from _compare(line.line, entry.name, "language", line.language, language)
+    membership = find_club_membership(tx, member) if member else None
+    if line.votes not in (None, membership.votes if membership else entry.votes):
+        yield Problem(line.line, _describe_votes(entry.name, votes=bool(line.votes)), _NOT_APPLIED)
 
 
 def compare_organisation(

@@ -112,6 +112,7 @@ class PeopleIndex:
         entry.organisation = entry.organisation or organisation
         entry.mail = entry.mail or line.mail
         entry.language = entry.language or line.language
+        entry.votes = line.votes if entry.votes is None else entry.votes
         self._index_address(entry, line.mail)
         self._index_name(entry, entry.organisation)
         return entry

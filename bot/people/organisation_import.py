@@ -29,6 +29,7 @@ from bot.facts.automatic_items import fill_upcoming_agendas
 from bot.facts.organisations import select_new_rows
 from bot.facts.people import find_claim
 from bot.facts.prompts import list_secretary_ids
+from bot.facts.voting_rights import find_club_membership
 from bot.groups.joining import join_group, make_leads_representatives
 from bot.groups.lifecycle import plan_next_step
 from bot.groups.names import make_slug
@@ -37,6 +38,7 @@ from bot.people.claims import finish_confirmation
 from bot.people.enrolment import enrol
 from bot.people.identity_rules import keep_listed_apart
 from bot.people.list_planning import index_organisations
+from bot.people.voting_rights import remove_vote
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 
@@ -188,6 +190,8 @@ def _import_person(
         tx.people.override_profile(member.id, mail=entry.mail)
     if member.organisation_id is None:
         member = _confirm(tx, member, organisation_id, actor_id)
+        if entry.votes is False and (membership := find_club_membership(tx, member)):
+            remove_vote(tx, membership, actor_id, is_new=True)
     if entry.rank:
         tx.delegations.appoint(expect(organisation_id), member.id, entry.rank, group_id=None)
     return member

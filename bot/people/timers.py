@@ -4,6 +4,7 @@ from bot.commands.due_timers import TimerHandlers
 from bot.people.absences import begin_absence
 from bot.people.erasure import erase_expired
 from bot.people.identity_rules import check_deadline
+from bot.people.voting_rights import end_vote_if_due
 from bot.people.workspaces import notify_of_broken_connections, warn_about_secrets
 from bot.ports.timers import TimerKind
 
@@ -13,4 +14,5 @@ PEOPLE_TIMERS: TimerHandlers = {
     TimerKind.CONNECTION_CUT: lambda due: notify_of_broken_connections(due.tx),
     TimerKind.RETENTION: lambda due: erase_expired(due.tx),
     TimerKind.SECRET_EXPIRES: lambda due: warn_about_secrets(due.tx),
+    TimerKind.VOTE_RIGHT_ENDS: lambda due: end_vote_if_due(due.tx, due.subject_id),
 }

@@ -83,6 +83,8 @@ class TimerKind(StrEnum):
     VOTE_AWAITS_ROOM = "vote-awaits-room"
     """Tries again to open a vote of those present."""
     VOTE_OPEN = "vote-open"
+    VOTE_RIGHT_ENDS = "vote-right-ends"
+    """A club's member loses their vote."""
     VOTE_REQUESTS = "vote-requests"
     """Does nothing. Only earlier versions set it."""
     VOTE_TIE = "vote-tie"

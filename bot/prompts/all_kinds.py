@@ -78,6 +78,7 @@ from bot.people.cards.lookalikes import AccountsKeptApart, SamePersonSuspected
 from bot.people.cards.offices import OfficeChanged
 from bot.people.cards.own_data import ErasurePlanned
 from bot.people.cards.own_files import FilesLeftBehind
+from bot.people.cards.voting_rights import VotingRightChanged
 from bot.people.cards.workspaces import (
     ClientSecretExpiring,
     ConnectionCut,
@@ -283,6 +284,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     VoteSuspended,
     VoteTied,
     VoteWithoutResult,
+    VotingRightChanged,
     WelcomeMail,
     WorkspaceAdmitted,
     WorkspaceWaiting,

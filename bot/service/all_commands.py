@@ -115,6 +115,7 @@ from bot.people.commands import (
     offices,
     organisation_import,
     own_data,
+    voting_rights,
     workspaces,
 )
 from bot.phrases import Localizer
@@ -175,7 +176,7 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         participants, guests,
         file_removal, files,
         meeting_changes, meeting_details, session_changes, sites, proceedings, room_questions, meeting_end,
-        calendar_invitations, check_out, room_readiness,
+        calendar_invitations, check_out, room_readiness, voting_rights,
         backgrounds, papers,
         calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
         call_series, update_previews, news_schedules, announcing, announcement_corrections,

@@ -172,6 +172,11 @@ def find_category_refusal(tx: Transaction, vote: Vote, organisation: Organisatio
         )
     # `organisation.votes` is whether it has a vote in the plenary.
     if vote.rule.body == Body.PLENARY and not organisation.votes:
+        if organisation.is_person:
+            refusal = NotAllowed(
+                "You are a member without a vote.", remedy="You can still vote in your groups."
+            )
+            return refusal.offer("Contact the secretariat", "contact")
         return NotAllowed(
             "{organisation} can only take part in group votes.", organisation=organisation.name, remedy=remedy
         )

@@ -38,6 +38,8 @@ def list_second_profiles(tx: Transaction, vote: Vote, profile: Profile) -> list[
 
 def _list_units_of_vote(tx: Transaction, vote: Vote, profile: Profile) -> tuple[Unit, ...]:
     units = _list_units_with_lookalikes(tx, vote.group_id, vote.meeting_id, profile)
+    if profile.people and tx.minutes.find_by_consensus_call(vote.id):  # members without a vote can object too
+        units += tuple(rolls.as_unit(one) for one in tx.organisations.all_listed() if not one.votes)
     if profile.body in (Body.PERSONS, Body.SEATS):
         return units
     return _limit_to_electorate(tx, vote, units, tx.organisations.by_id())

@@ -38,6 +38,7 @@ organisations = table(
     Column("class_word", Text),
     Column("person_id", Id, index=True),
     Column("merged_into_id", Id),
+    optional_instant_column("vote_ends_at"),
     UniqueConstraint("folded"),
     CheckConstraint("votes IN (0, 1)", name="votes"),
     never_reuse_ids=True,
@@ -46,6 +47,7 @@ organisations = table(
 
 - `kind` is the slug of its class (membership category), and `votes` says whether it has a vote in the
   plenary.
+- `vote_ends_at` is the earliest time at which a club's member loses that vote, if a secretary has removed it.
 - `parent_id` is the organisation that it is part of.
 - `constituency` is one that it belongs to in elections, in addition to that of its class.
 - `unlisted` says why it is not a member of the community: a newcomer has only named it, or its membership has

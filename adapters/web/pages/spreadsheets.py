@@ -20,7 +20,7 @@ from bot.ports import Transaction
 
 MEMBER_COLUMNS = ("name", "organisation", "class", "mail", "group", "role", "language")
 """The columns that the import of a list reads. "class" is the kind of the organisation."""
-CLUB_COLUMNS = ("name", "mail", "group", "language")
+CLUB_COLUMNS = ("name", "mail", "group", "language", "votes")
 """The columns for a community of individuals, which has no organisations."""
 
 
@@ -77,6 +77,7 @@ def write_members(tx: Transaction, l10n: Localizer) -> bytes:
                     **person_cells,
                     "group": "; ".join(group_names[person.id]),
                     "role": "; ".join(ranks),
+                    "votes": "yes" if organisation.votes else "no",
                 }
             )
     columns = CLUB_COLUMNS if tx.community.is_club else MEMBER_COLUMNS

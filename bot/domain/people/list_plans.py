@@ -27,6 +27,8 @@ class PlannedPerson:
     """The rank, delegate or alternate, that they would get."""
     places: dict[tuple[str, Role], None] = field(default_factory=dict)
     """The memberships that they would get, as (group name, role)."""
+    votes: bool | None = None
+    """Whether a club's new member would have a vote. None if no line says."""
 
     @property
     def is_unconfirmed(self) -> bool:

@@ -28,7 +28,7 @@ from bot.domain.tables import Problem
 ORGANISATION_COLUMNS = ("name", "class", "parent", "votes", "delegate", "alternate", "mail", "language")
 NAME_PARTS = ("first-name", "person", "last-name")
 """The meanings that make up a person's name, in the order in which they are joined."""
-PERSON_COLUMNS = ("person", "first-name", "last-name", "mail", "language", "group", "role")
+PERSON_COLUMNS = ("person", "first-name", "last-name", "mail", "language", "group", "role", "votes")
 EMPLOYER = "employer"
 """The provisional meaning of headings such as “Company”.
 

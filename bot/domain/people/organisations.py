@@ -40,6 +40,8 @@ class Organisation:
     former_names: tuple[str, ...] = ()
     person_id: int | None = None
     """In a community of people, the person whose membership this is. It then has their name."""
+    vote_ends_at: datetime | None = None
+    """The earliest time at which that person loses their vote, if a secretary has removed it."""
 
     @property
     def is_person(self) -> bool:

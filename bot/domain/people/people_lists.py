@@ -6,7 +6,7 @@ recorded as faults of the line.
 """
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.domain.people.delegations import Rank
 from bot.domain.people.list_choices import build_choice_name
@@ -36,6 +36,8 @@ class PersonLine:
     groups: tuple[str, ...] = ()
     roles: tuple[str, ...] = ()
     """Values of `Role` (a role in a group) and of `Rank` (delegate or alternate)."""
+    votes: bool | None = None
+    """Whether a club's member has a vote. None if the line does not say."""
 
 
 def read_people(line: ListLine) -> list[PersonLine]:
@@ -57,6 +59,8 @@ def _read_person(line: ListLine) -> PersonLine:
         name = name_in_mail_cell or mail
     groups = tuple(_split_cell(line, "group", _GROUP_SEPARATOR))
     person = PersonLine(line.number, name, organisation, mail, line.read_language(), groups, read_roles(line))
+    if line.context.is_of_people:
+        person = replace(person, votes=line.read_votes())
     names_only_organisation = bool(organisation) and not name and not mail
     if not fold_text(name) and not names_only_organisation:
         line.add_fault(phrase("the name is missing"), phrase("enter the person’s name"))

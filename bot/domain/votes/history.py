@@ -30,6 +30,8 @@ class StepKind(StrEnum):
     """The step's member was left off the roll, because they may be the same person as another voter."""
     MARKED_ABSENT = "marked-absent"
     """The step's member was left off the roll, because a secretary had overruled their check-in."""
+    LOST_VOTE = "lost-vote"
+    """The step's member was left off the roll, because their vote had lately been removed without consent."""
     RECUSED = "recused"
     MERGED = "merged"
     """A unit was removed from the roll, because it was a second profile of another voter."""

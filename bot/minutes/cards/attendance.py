@@ -12,6 +12,7 @@ of the meeting.
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import product
 
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.guests import collect_name_keys
@@ -20,8 +21,10 @@ from bot.domain.meetings.minutes import Edition
 from bot.domain.meetings.places import Party
 from bot.domain.people.organisations import Organisation
 from bot.facts.hall import find_minuted_presences
+from bot.facts.meeting_quorum import find_quorum_rule
 from bot.facts.participants import list_participants
 from bot.facts.places import find_person_presences, read_parties
+from bot.facts.voting_rights import list_recent_losses
 from bot.minutes.cards.persons import build_members_only_span, join_current_names
 from bot.phrases import Cell, Localizer, minutes_noop
 from bot.ports import Transaction
@@ -133,13 +136,17 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
         # Somebody who came as a guest may have joined and signed up too.
         if not (organisation.is_person and guest_keys & collect_name_keys([organisation.name]))
     ]
+    quorum_rule = find_quorum_rule(tx, meeting)
+    non_voter_ids = quorum_rule.non_voters if quorum_rule else frozenset()
     rows: list[tuple[Cell, ...]] = []
-    for presence in _PRESENCE_LABELS:
+    for presence, lacks_vote in product(_PRESENCE_LABELS, (False, True)):
         label = l10n.minutes.words(_PRESENCE_LABELS[presence]).capitalize()
+        if lacks_vote:
+            label = l10n.minutes.words("{how} (no vote)", how=label)
         rows += (
             _build_row(label, organisation, presences[organisation.id][presence])
             for organisation in organisations
-            if presence in presences[organisation.id]
+            if presence in presences[organisation.id] and (organisation.id in non_voter_ids) == lacks_vote
         )
     rows += [
         (l10n.minutes.words("Apologies"), "", (Person(row.organisation, member_id=row.member_id),))
@@ -147,6 +154,11 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     ]
     rows += [
         (l10n.minutes.words("Guests"), "", (Person("", guest_id=guest_id),)) for guest_id in sorted(guest_ids)
+    ]
+    loss_label = l10n.minutes.words("Lost their vote in the last 60 days without agreeing")
+    losses = list_recent_losses(tx, meeting.ends_at) if non_voter_ids else ()
+    rows += [
+        _build_row(loss_label, membership, []) for membership in losses if membership.id in non_voter_ids
     ]
     if not rows:
         return []

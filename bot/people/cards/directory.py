@@ -13,6 +13,7 @@ from bot.facts.directory import Entry
 from bot.facts.elections import name_held_seats
 from bot.facts.organisations import describe_category, has_organisations, list_own_delegations
 from bot.facts.people import describe_member
+from bot.facts.voting_rights import lacks_vote
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Element, Strong, Style, Text, join_sentences
@@ -50,6 +51,7 @@ def describe_person(tx: Transaction, member: Member, l10n: Localizer, *, with_ad
     facts = (
         *dict.fromkeys(l10n.name("rank", delegation.rank.value) for delegation in plenary_delegations),
         *(l10n.name("office", office) for office in sorted(member.community_roles)),
+        l10n.words("no vote") if lacks_vote(tx, member) else "",
         name_held_seats(tx, member.id, l10n),
         *groups,
         member.mail if with_address else "",

@@ -27,6 +27,14 @@ from bot.views import Code, Element, Moment, Spans, Style, Text, join_facts
 from bot.votes.cards.ballots import name_option
 
 MAX_NAMED_MEMBERS = 20
+_LEFT_OUT_WORDINGS = {
+    history.StepKind.MARKED_ABSENT: gettext_noop(
+        "Marked as absent after checking in, and so not asked: {names}."
+    ),
+    history.StepKind.LOST_VOTE: gettext_noop(
+        "Lost their vote in the last 60 days without agreeing: {names}."
+    ),
+}
 
 _STEP_LABELS = {
     history.StepKind.DRAFTED: gettext_noop("drafted"),
@@ -36,6 +44,7 @@ _STEP_LABELS = {
     history.StepKind.MARKED_ABSENT: gettext_noop(
         "left off the voter list (marked as absent after checking in)"
     ),
+    history.StepKind.LOST_VOTE: gettext_noop("left off the voter list (vote removed in the last 60 days)"),
     history.StepKind.RECUSED: gettext_noop("{unit} recused (conflict of interest)"),
     history.StepKind.MERGED: gettext_noop("{unit} removed from the voter list (duplicate profile)"),
     history.StepKind.INHERITED: gettext_noop("voting rights of {unit} moved to the merged profile"),
@@ -250,14 +259,10 @@ def render_left_out(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
     if not (vote.rule.people and vote.rule.body == Body.PLENARY):
         return []
     steps = tx.vote_history.steps(vote.id)
-    absent_ids = [step.member_id for step in steps if step.kind is history.StepKind.MARKED_ABSENT]
-    names = [member.name for member in tx.people.list_by_ids([*filter(None, absent_ids)])]
-    if not names:
-        return []
-    return [
-        l10n.text(
-            "Marked as absent after checking in, and so not asked: {names}.",
-            Style.MUTED,
-            names=l10n.join_some(names[:MAX_NAMED_MEMBERS], len(names)),
-        )
-    ]
+    lines = []
+    for kind, wording in _LEFT_OUT_WORDINGS.items():
+        member_ids = [step.member_id for step in steps if step.kind is kind and step.member_id]
+        if names := [member.name for member in tx.people.list_by_ids(member_ids)]:
+            listed = l10n.join_some(names[:MAX_NAMED_MEMBERS], len(names))
+            lines.append(l10n.text(wording, Style.MUTED, names=listed))
+    return lines
