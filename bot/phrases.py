@@ -128,11 +128,9 @@ class Localizer:
             return meeting.title
         title = choose_name(meeting.names, self.language)
         if not is_dated:
-            local_start = to_local(meeting.starts_at, meeting.zone)
+            month = meeting.named_month
             message = minutes_noop("{meeting} {month} {year}")
-            title = self.minutes.words(
-                message, meeting=title, month=self.month(local_start), year=local_start.year
-            )
+            title = self.minutes.words(message, meeting=title, month=self.month(month), year=month.year)
         return title[:1].upper() + title[1:]
 
     def hour(self, local: datetime | time, zone: str) -> str:

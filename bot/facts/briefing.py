@@ -17,7 +17,7 @@ from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.groups.groups import LEAD_ROLES, Group
 from bot.domain.groups.updates import Update
 from bot.domain.meetings.agenda import Source, SourceKind
-from bot.domain.meetings.meetings import Meeting, Phase
+from bot.domain.meetings.meetings import Meeting, Phase, schedule_phases
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import build_timetable, list_agenda_items
@@ -107,9 +107,13 @@ def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:
     """Returns when the briefing is due.
 
     This is when the agenda closes, if that falls between the start of the meeting's preparation and the
-    meeting. If the agenda has closed earlier than planned, the briefing moves forward too.
+    meeting. If the agenda has closed earlier than planned, the briefing moves forward too. A notice closes
+    the agenda without moving the briefing.
     """
-    planned_closing_at = find_phases(tx, meeting)[Phase.FREEZE]
+    phases = (
+        schedule_phases(tx.community.phases, meeting, {}) if meeting.notice_days else find_phases(tx, meeting)
+    )
+    planned_closing_at = phases[Phase.FREEZE]
     preparation_start = find_preparation_start(tx, meeting)
     if preparation_start <= planned_closing_at < meeting.starts_at:
         planned_at = planned_closing_at
@@ -117,7 +121,7 @@ def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:
         planned_at = max(meeting.starts_at - FALLBACK_LEAD_TIME, preparation_start)
     # When the agenda actually closed, and who closed it. None while it is open.
     actual_closing = tx.agenda.get_freeze(meeting.id)
-    if actual_closing is None:
+    if actual_closing is None or meeting.notice_days:
         return planned_at
     # An agenda that closed automatically before the preparation began does not move the briefing.
     has_closed_automatically = actual_closing.member_id is None

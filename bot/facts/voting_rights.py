@@ -6,8 +6,11 @@ as which a club stores one member.
 
 from datetime import datetime, timedelta
 
+from bot.domain.meetings.meeting_progress import find_latest_end
+from bot.domain.meetings.notices import find_notice_time
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
+from bot.facts.meetings import find_current_meeting
 from bot.ports import Transaction
 
 VOTE_LOST_EVENT = "vote-right-lost"
@@ -28,8 +31,18 @@ def lacks_vote(tx: Transaction, member: Member) -> bool:
 
 
 def find_end_of_vote(tx: Transaction, membership: Organisation) -> datetime | None:
-    """Returns when a member will lose their vote, as far as that is known now. None if they will not."""
-    return membership.vote_ends_at
+    """Returns when a member will lose their vote, as far as that is known now. None if they will not.
+
+    That is never between a notice and the end of its meeting.
+    """
+    if membership.vote_ends_at is None:
+        return None
+    at = max(membership.vote_ends_at, tx.now)
+    for meeting in filter(None, (find_current_meeting(tx), *tx.meetings.upcoming())):
+        notice_at = find_notice_time(meeting)
+        if notice_at and notice_at <= at:
+            at = max(at, find_latest_end(meeting))
+    return at
 
 
 def list_recent_losses(tx: Transaction, until: datetime) -> list[Organisation]:

@@ -21,6 +21,7 @@ from bot.meetings.announcements import MeetingStartReminder
 from bot.meetings.briefing import BriefingCopy, LateBriefing, ScheduledBriefing
 from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.changes import render_current_times, render_invited_change, render_meeting_change
+from bot.meetings.cards.notices import MeetingNotice
 from bot.meetings.sign_up_reminders import SignUpLastCall, SignUpReminder
 from bot.notifications.changes import ChangeNotice
 from bot.notifications.notification import Notification, RenderContext
@@ -130,6 +131,7 @@ class MeetingLinkChanged(MeetingChangeMessage):
 
 
 _MEETING_MESSAGE_KINDS: tuple[type[Notification], ...] = (
+    MeetingNotice,
     SignUpReminder,
     SignUpLastCall,
     ScheduledBriefing,

@@ -17,6 +17,7 @@ from bot.facts.meeting_quorum import read_current_quorum_rule
 from bot.facts.routine import replan_routine_steps
 from bot.groups.standing import plan_standing
 from bot.meetings.agenda import plan_agenda
+from bot.meetings.notices import plan_notice
 from bot.minutes.versions import schedule_minutes_draft
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -26,6 +27,7 @@ def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
     """Sets the timers of a meeting. It is idempotent, and must be called again when the date changes."""
     plan_standing(tx, meeting)
     plan_agenda(tx, meeting)
+    plan_notice(tx, meeting)
     schedule_minutes_draft(tx, meeting)
     _plan_snapshots(tx, meeting)
     reschedule_nominations(tx, meeting)

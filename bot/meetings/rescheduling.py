@@ -14,6 +14,7 @@ from bot.elections.seating import reschedule_terms
 from bot.facts.meeting_changes import collect_meeting_facts
 from bot.facts.meetings import read_meeting
 from bot.meetings.agenda import keep_agenda_open
+from bot.meetings.cards.notices import render_short_notice
 from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes, describe_proposed_move
 from bot.meetings.changes import announce_meeting_change
 from bot.meetings.planning import plan_meeting
@@ -30,16 +31,17 @@ def confirm_move(
     new_start: datetime,
     confirm_label: str,
 ) -> None:
-    """Asks for confirmation of a new start, if anybody has signed up for the meeting.
+    """Asks for confirmation of a new start, if anybody has signed up, or if it shortens the notice.
 
     `name` is that of the meeting or session that moves, `title` is the question, and `confirm_label` is the
     label of its button. Asking rolls back the command's changes, and the button runs the command again.
     """
     change = describe_proposed_move(name, old_start, new_start, ctx.l10n)
     # `propose` only prepares the question, in case the command was guessed or notifies many people.
-    ctx.propose(title, change, yes=confirm_label)
-    if list_coming(ctx.tx.sign_ups.registrations(meeting.id)):
-        ctx.confirm(title, change, yes=confirm_label)
+    warnings = render_short_notice(ctx.tx, read_meeting(ctx.tx, meeting.id), ctx.l10n)
+    ctx.propose(title, change, *warnings, yes=confirm_label)
+    if warnings or list_coming(ctx.tx.sign_ups.registrations(meeting.id)):
+        ctx.confirm(title, change, *warnings, yes=confirm_label)
 
 
 def announce_changes(ctx: Context, meeting: Meeting) -> AbstractContextManager[None]:

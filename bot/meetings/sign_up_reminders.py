@@ -9,10 +9,13 @@ meeting `is_ahead` until it is over or cancelled. A class's `whom` is only the w
 uses for its readers; `recipients` selects them.
 """
 
+from datetime import datetime, timedelta
+
 from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.notices import find_notice_time
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
-from bot.domain.prompts.prompts import Deadline
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, list_send_times
 from bot.facts.meetings import (
     find_own_answer,
     find_unmoved_meeting,
@@ -62,7 +65,8 @@ class SignUpReminder(Reminder):
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         answers = ctx.tx.sign_ups.answers(ctx.deadline.subject_id)
         members = ctx.tx.people.list_all_confirmed()
-        return [Recipient(member) for member in members if member.id not in answers]
+        since = _find_end_of_invitation(ctx)
+        return [Recipient(member, since=since) for member in members if member.id not in answers]
 
     @classmethod
     def can_nudge(cls, tx: Transaction, deadline: Deadline) -> bool:
@@ -93,6 +97,15 @@ class SignUpReminder(Reminder):
             link_button(ctx.l10n.words("Accept invitation and respond"), link, Style.PRIMARY),
             _render_vote_warning(ctx, meeting),
         )
+
+
+def _find_end_of_invitation(ctx: PlanningContext) -> datetime:
+    """Returns from when reminders are sent. A notice replaces the first one, and any before it."""
+    notice_at = find_notice_time(read_meeting(ctx.tx, ctx.deadline.subject_id))
+    if notice_at is None:
+        return BEGINNING_OF_TIME
+    first_times = [time.at for time in list_send_times(ctx.rule, ctx.deadline)[:1]]
+    return max([notice_at, *first_times]) + timedelta(days=1)
 
 
 class SignUpLastCall(Reminder):

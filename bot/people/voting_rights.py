@@ -84,7 +84,8 @@ def _schedule_end(tx: Transaction, membership: Organisation) -> None:
 
 
 def _set_timer(tx: Transaction, membership: Organisation) -> None:
-    at = expect(find_end_of_vote(tx, membership))
+    """The timer fires at least once a day, because a meeting with a notice can be moved or cancelled."""
+    at = min(expect(find_end_of_vote(tx, membership)), tx.now + timedelta(days=1))
     tx.timers.set(join_key("vote-right", membership.id, at), TimerKind.VOTE_RIGHT_ENDS, membership.id, at)
 
 

@@ -39,6 +39,7 @@ class TimerKind(StrEnum):
     """Posts the collected changes to a meeting in the channels."""
     MEETING_DAY = "meeting-day"
     """Stores the members and the quorum rule on the day of a meeting, for its minutes."""
+    MEETING_NOTICE = "meeting-notice"
     MEETING_OVER = "meeting-over"
     """Plans the calendar and the reminders again after a meeting."""
     NOMINATIONS_CLOSE = "nominations-close"

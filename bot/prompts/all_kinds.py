@@ -49,6 +49,7 @@ from bot.meetings.briefing import BriefingCopy, LateBriefing, ScheduledBriefing
 from bot.meetings.calendar_invitations import CalendarInvitation
 from bot.meetings.cards.check_ins import CheckInAsked, CheckInOverruled
 from bot.meetings.cards.missing import MissingItemsReminder
+from bot.meetings.cards.notices import MeetingNotice, NoticeSent
 from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes
 from bot.meetings.cards.routine import FinalResultsNotice, PublishMinutesNotice
 from bot.meetings.changes import (
@@ -215,6 +216,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     MeetingChanged,
     MeetingLinkChanged,
     MeetingMoved,
+    MeetingNotice,
     MeetingMovedWithOpenVotes,
     MessageEdit,
     MinutesCommented,
@@ -223,6 +225,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     NewerVersionPublished,
     UpdateRequested,
     NomineeAnswered,
+    NoticeSent,
     ObjectionRaised,
     ObjectionStands,
     ObjectionWithdrawn,

@@ -17,13 +17,14 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.commands.context import DUPLICATE_WINDOW, Context
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.instants import parse_instant, to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.routine import Routine
-from bot.domain.policy import Action, Actor
+from bot.domain.policy import Action, Actor, is_allowed
 from bot.domain.profiles import Body, Profile
 from bot.domain.refusal import blame_parameter
 from bot.domain.votes.history import StepKind
@@ -39,7 +40,7 @@ from bot.facts.routine import find_vote_item, is_step_automatic
 from bot.facts.versions import find_newer_version, is_expected_to_open
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import Reply
+from bot.requests import Args, Reply
 from bot.views import Asks, Button, Element, Style, Text
 from bot.votes.cards import drafts
 from bot.votes.cards.channel_people import ADD_PEOPLE_COMMAND, render_non_member_count
@@ -71,9 +72,13 @@ class DraftPlan:
     """Whether the deadline was typed or set for the meeting, instead of following from the profile."""
 
 
-def plan_draft(ctx: Context, group: Group, profile: Profile, rule: Rule) -> DraftPlan:
+def plan_draft(
+    ctx: Context, group: Group, profile: Profile, rule: Rule, chosen_meeting: Meeting | None = None
+) -> DraftPlan:
     """Works out a draft's meeting, times and endorsement from the request, without storing anything."""
-    meeting = find_voting_meeting(ctx.tx, profile) if profile.body is Body.PLENARY else None
+    meeting = (
+        (chosen_meeting or find_voting_meeting(ctx.tx, profile)) if profile.body is Body.PLENARY else None
+    )
     # With `from_meeting`, a vote cannot open before its meeting begins.
     opens_at = meeting.starts_at if meeting and profile.from_meeting else None
     chosen_deadline = _read_deadline(ctx, group, profile, rule, opens_at, meeting)
@@ -237,10 +242,34 @@ def _add_agenda_button(ctx: Context, vote: Vote, buttons: list[Button]) -> list[
 
     It comes first if they are preparing the meeting.
     """
-    if not may_add_to_agenda(ctx, vote):
-        return buttons
-    hand_in = ctx.button("Add vote to agenda", "hand in", str(vote.id))
-    return _put_first(hand_in, buttons) if _is_prepared_ahead(ctx, vote) else [*buttons, hand_in]
+    if may_add_to_agenda(ctx, vote):
+        hand_in = ctx.button("Add vote to agenda", "hand in", str(vote.id))
+        buttons = _put_first(hand_in, buttons) if _is_prepared_ahead(ctx, vote) else [*buttons, hand_in]
+    if list_other_meetings(ctx.tx, ctx.actor, vote):
+        buttons.append(ctx.button("Add to a later meeting", *build_meeting_choice(vote), form=True))
+    return buttons
+
+
+def build_meeting_choice(vote: Vote) -> tuple[str, ...]:
+    """Returns the command and the arguments that open the form in which a draft's meeting is chosen."""
+    return "hand in", *Args.from_names({"vote": str(vote.id), OPEN_FORM_FIELD: "yes"}).to_button()
+
+
+def list_other_meetings(tx: Transaction, actor: Actor, vote: Vote) -> list[Meeting]:
+    """Returns the other planned meetings on whose agenda the actor could put a draft that is on none yet."""
+    if (
+        vote.rule.body != Body.PLENARY
+        or vote.item_id
+        or was_on_agenda(tx, vote)
+        or tx.elections.of_vote(vote.id)
+    ):
+        return []
+    return [
+        meeting
+        for meeting in tx.meetings.upcoming()
+        if meeting.id != vote.meeting_id
+        and (tx.agenda.get_freeze(meeting.id) is None or is_allowed(actor, Action.ADMINISTER))
+    ]
 
 
 def _offer_newer_version(ctx: Context, vote: Vote) -> list[Button]:

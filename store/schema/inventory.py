@@ -127,7 +127,7 @@ INVENTORY: Mapping[str, TableInventory] = {
     "file_downloads": TableInventory(words="source", codes="platform tenant"),
     "attachments": TableInventory(codes="subject"),
     # meetings
-    "meetings": TableInventory(words="title link place chair", codes="key zone"),
+    "meetings": TableInventory(words="title own_title link place chair", codes="key zone"),
     "meeting_changes": TableInventory(words="heard"),
     "meeting_moves": TableInventory(PersonalDataKind.WORK),
     "meeting_sites": TableInventory(words="name", codes="zone"),
@@ -138,7 +138,9 @@ INVENTORY: Mapping[str, TableInventory] = {
     "guests": TableInventory(PersonalDataKind.PEOPLE, words="name", codes="presence"),
     "backgrounds": TableInventory(PersonalDataKind.WORK, words="text papers", codes="about"),
     "marks": TableInventory(PersonalDataKind.WORK, codes="presence"),
-    "agenda_items": TableInventory(PersonalDataKind.WORK, words="title", codes="kind state source usual"),
+    "agenda_items": TableInventory(
+        PersonalDataKind.WORK, words="title", codes="kind state source usual notice_digest"
+    ),
     "item_series": TableInventory(words="title", codes="kind"),
     "agenda_freezes": TableInventory(PersonalDataKind.WORK),
     "minutes": TableInventory(PersonalDataKind.WORK, words="text", codes="kind hands"),

@@ -41,6 +41,9 @@ meetings = table(
     Column("place", Text),
     Column("chair", Text),
     optional_instant_column("adjourned_at"),
+    Column("own_title", Text),
+    Column("notice_days", Integer),
+    optional_instant_column("notice_sent_at"),
     UniqueConstraint("key"),
     Index(None, "ends_at"),
     never_reuse_ids=True,
@@ -49,6 +52,8 @@ meetings = table(
 
 - `key` identifies a meeting, so that adding it twice creates only one.
 - `link` is the URL for taking part online, and `place` is where people meet in person.
+- `own_title` is the title that a secretary has given it later. The calendar rule only changes `title`.
+- `notice_days` is how many days before it the formal notice is due, if it has one.
 - `chair` is the name of the person who chairs it.
 - `dropped_at` is when it was cancelled, and `adjourned_at` is when the chair or the secretariat ended it.
 """
@@ -265,6 +270,7 @@ agenda_items = table(
     optional_instant_column("timed_at"),
     Column("series_id", Id),
     Column("asks_all_members", Flag, nullable=False, server_default="0"),
+    Column("notice_digest", Text),
     Index("uq_agenda_items_usual", "meeting_id", "usual", unique=True),
     Index("uq_agenda_items_series", "meeting_id", "series_id", unique=True),
     never_reuse_ids=True,
@@ -280,6 +286,7 @@ agenda_items = table(
   duration.
 - `series_id` refers to `item_series`.
 - `asks_all_members` says that a club's vote or election at this item is not only for those present.
+- `notice_digest` is the hash of what the meeting's notice said about it, or NULL if that did not have it.
 """
 
 

@@ -96,6 +96,9 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
             *backgrounds.render_full_background(tx, vote, l10n, RELATIVE_BASE_URL),
         ),
         "until": _describe_voting_period(tx, vote, visit),
+        "meeting_choice": drafting.build_meeting_choice(vote)
+        if drafting.list_other_meetings(tx, reader, vote)
+        else (),
         "is_for_those_present": is_for_those_present(tx, vote),
         "options": [
             name_option_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options

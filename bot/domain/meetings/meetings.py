@@ -4,14 +4,18 @@ The calendar rule in the community file creates the regular meetings. A “phase
 deadlines, and the community's `PhasePlan` says how long before or after the meeting each one is.
 """
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
 
 from bot.domain.community import Names, PhasePlan
 from bot.domain.instants import add_in_local_time, from_local, to_local
+
+_MONTH_AT_END = re.compile(r"(\d{4})-(0[1-9]|1[0-2])$")
+"""A title from the calendar rule ends in its month, such as "2027-05"."""
 
 
 class Attendance(StrEnum):
@@ -49,6 +53,16 @@ class Meeting:
     """The name of the person who chairs it. Only members see it."""
     adjourned_at: datetime | None = None
     """When the chair or the secretariat ended it, if they did."""
+    notice_days: int = 0
+    """How many days before it its formal notice is due, or 0 if it has none."""
+    notice_sent_at: datetime | None = None
+
+    @property
+    def named_month(self) -> date:
+        """A day in the month that it is named after. That stays the same if somebody moves the meeting."""
+        if match := _MONTH_AT_END.search(self.title):
+            return date(int(match[1]), int(match[2]), 1)
+        return to_local(self.starts_at, self.zone).date()
 
     def is_ahead(self, now: datetime) -> bool:
         """Whether it is not over yet, and not cancelled."""
@@ -59,16 +73,9 @@ class Meeting:
         return self.dropped_at is None and self.starts_at <= now
 
     def move_to(self, starts_at: datetime) -> Meeting:
-        """Returns the meeting with a new start.
-
-        A title from the calendar rule ends in the month, such as "2027-05", which is updated too.
-        """
-        old_month, new_month = (f"{to_local(at, self.zone):%Y-%m}" for at in (self.starts_at, starts_at))
-        title = self.title
-        if title.endswith(old_month):
-            title = title.removesuffix(old_month) + new_month
+        """Returns the meeting with a new start."""
         ends_at = shift_instant(self.ends_at, self.zone, self.starts_at, starts_at)
-        return replace(self, title=title, starts_at=starts_at, ends_at=ends_at)
+        return replace(self, starts_at=starts_at, ends_at=ends_at)
 
 
 def shift_instant(at: datetime, zone: str, old_start: datetime, new_start: datetime) -> datetime:

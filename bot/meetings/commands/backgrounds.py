@@ -19,7 +19,7 @@ from bot.commands.registry import Router
 from bot.domain import backgrounds as rules
 from bot.domain.backgrounds import MAX_BACKGROUND_LENGTH, Background, BackgroundSubject
 from bot.domain.files import parse_file_ids
-from bot.domain.meetings.agenda import Item
+from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, blame_parameter
 from bot.domain.votes.rights import DRAFT_ACTION_BY_BODY, OPEN_ACTION_BY_BODY
@@ -323,8 +323,15 @@ def _back_button(ctx: Context, about: BackgroundSubject, subject_id: int) -> But
 
 
 def list_editable_items(ctx: Context) -> list[tuple[str, str]]:
-    """Returns options for the items of the next meeting whose background the sender may edit."""
-    meeting = ctx.tx.meetings.current_or_next()
-    items = list_agenda_items(ctx.tx, meeting) if meeting else ()
-    editable_items = (item for item in items if can_edit_background(ctx.tx, ctx.actor, item))
-    return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in editable_items]
+    """Returns options for the items of the planned meetings whose background the sender may edit.
+
+    Those of later meetings say which meeting they belong to. Their automatic items are left out.
+    """
+    options = []
+    for index, meeting in enumerate(ctx.tx.meetings.upcoming()):
+        suffix = f" · {ctx.l10n.title(meeting)}" if index else ""
+        for item in list_agenda_items(ctx.tx, meeting):
+            is_offered = not index or item.source_kind in (None, SourceKind.VOTE)
+            if is_offered and can_edit_background(ctx.tx, ctx.actor, item):
+                options.append((str(item.id), name_item(ctx.tx, item, ctx.l10n) + suffix))
+    return options

@@ -51,6 +51,8 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if is_next_closed and _has_open_agenda(ctx):
         # The optional parameter “meeting”, the only one with `is_subject`, becomes a required input.
         params = tuple(MEETING_PARAM if param.is_subject else param for param in params)
+    elif len(ctx.tx.meetings.upcoming()) > 1:
+        params = tuple(replace(param, is_rare=False) if param.is_subject else param for param in params)
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 

@@ -20,9 +20,10 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.refusal import blame_parameter
 from bot.domain.spelling import read_number
+from bot.facts.meetings import read_meeting
 from bot.files.attaching import list_offered_files
 from bot.files.cards import upload_button
-from bot.meetings.commands.agenda_items import require_open_agenda
+from bot.meetings.commands.agenda_items import AT_MEETING_PARAM, require_open_agenda
 from bot.meetings.commands.backgrounds import (
     BACKGROUND_ACTIONS,
     list_editable_items,
@@ -31,7 +32,7 @@ from bot.meetings.commands.backgrounds import (
 )
 from bot.meetings.commands.item_proposals import add_item, can_add_items
 from bot.meetings.item_choice import require_agenda_item
-from bot.meetings.meeting_choice import require_planned
+from bot.meetings.meeting_choice import require_coming_meeting, require_planned
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Link, Strong, Style
@@ -40,8 +41,16 @@ router = Router()
 
 
 def _can_add_new_item(ctx: Context) -> bool:
-    meeting = ctx.tx.meetings.current_or_next()
-    return meeting is not None and can_add_items(ctx, meeting)
+    return any(can_add_items(ctx, meeting) for meeting in ctx.tx.meetings.upcoming())
+
+
+def _find_meeting(ctx: Context) -> Meeting:
+    """Returns the meeting that the request names, or else the next one."""
+    return (
+        require_coming_meeting(ctx)
+        if ctx.text("meeting")
+        else require_planned(ctx.tx.meetings.current_or_next())
+    )
 
 
 def _list_paper_item_options(ctx: Context) -> list[tuple[str, str]]:
@@ -52,13 +61,14 @@ def _list_paper_item_options(ctx: Context) -> list[tuple[str, str]]:
 _ITEM_PARAM = Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_paper_item_options)
 _LINK_PARAM = Param("link", Takes.LINK, "Link", optional=True)
 _TITLE_PARAM = Param("title", Takes.LINE, "Title", optional=True)
+_MEETING_PARAM = replace(AT_MEETING_PARAM, is_rare=True, is_subject=True)
 
 
 def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form_values = dict(values)
     if read_number(values.get("item", "")):
         # A typed number is a position on the agenda, but the form's options are ids.
-        item = require_agenda_item(ctx, values["item"], ctx.tx.meetings.current_or_next())
+        item = require_agenda_item(ctx, values["item"], _find_meeting(ctx))
         form_values["item"] = str(item.id)
     # An empty choice means a new item.
     item_param = replace(_ITEM_PARAM, optional=_can_add_new_item(ctx))
@@ -67,15 +77,17 @@ def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
     else:
         hint = gettext_noop("Leave empty if you want to upload a file instead.")
         params = (item_param, replace(_LINK_PARAM, hint=hint), _TITLE_PARAM)
-    return build_form(ctx, replace(ctx.command, params=params), form_values)
+    has_choice = len(ctx.tx.meetings.upcoming()) > 1
+    meeting_param = replace(_MEETING_PARAM, is_rare=not has_choice)
+    return build_form(ctx, replace(ctx.command, params=(*params, meeting_param)), form_values)
 
 
 def _require_item_for_paper(ctx: Context) -> None:
-    """Refuses if the sender can neither add an item to the next meeting, nor a paper to one of its items."""
+    """Refuses if the sender can neither add an item to a planned meeting, nor a paper to one of its items."""
     ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
-    meeting = require_planned(ctx.tx.meetings.current_or_next())
+    meeting = _find_meeting(ctx)
     # A vote takes papers until it opens, even if the agenda is closed.
-    if not can_add_items(ctx, meeting) and not list_editable_items(ctx):
+    if not _can_add_new_item(ctx) and not list_editable_items(ctx):
         require_open_agenda(ctx, meeting)
 
 
@@ -84,7 +96,7 @@ def _require_item_for_paper(ctx: Context) -> None:
     *BACKGROUND_ACTIONS,
     summary="Submit a paper for the next meeting",
     example="paper https://files.example.org/customs.pdf “Customs delays”",
-    params=(_ITEM_PARAM, _LINK_PARAM, _TITLE_PARAM),
+    params=(_ITEM_PARAM, _LINK_PARAM, _TITLE_PARAM, _MEETING_PARAM),
     title="Submit a paper",
     submit="Submit paper",
     form=_build_paper_form,
@@ -93,7 +105,7 @@ def _require_item_for_paper(ctx: Context) -> None:
 )
 def submit_paper(ctx: Context) -> Reply:
     """Adds a link or files to an agenda item, or proposes a new item for them."""
-    meeting = require_planned(ctx.tx.meetings.current_or_next())
+    meeting = _find_meeting(ctx)
     with blame_parameter("link"):
         # Its title and its URL may both be empty.
         linked_paper = rules.check_paper(ctx.text("title"), ctx.text("link"))
@@ -110,7 +122,7 @@ def submit_paper(ctx: Context) -> Reply:
         item_title = ctx.l10n.words("{title} (proposed for the agenda)", title=item_title)
     stored = ctx.tx.backgrounds.get(about, subject_id)
     papers = rules.check_papers((*stored.papers, linked_paper)) if linked_paper.url else stored.papers
-    _propose_paper(ctx, meeting, linked_paper, item_title)
+    _propose_paper(ctx, read_meeting(ctx.tx, item.meeting_id), linked_paper, item_title)
     # The paper's title names the link or a new item. With an existing item and no link, it has no use.
     is_title_unused = bool(linked_paper.title and ctx.number("item") and not linked_paper.url)
     note = None

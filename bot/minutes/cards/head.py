@@ -2,17 +2,21 @@
 
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.notices import count_notice_days
 from bot.domain.meetings.sessions import list_places
 from bot.domain.people.people import Member
 from bot.facts.decisions import list_discussion_notes
-from bot.facts.meetings import find_named_chair
+from bot.facts.meetings import find_named_chair, list_votes_held
+from bot.facts.notices import list_later_business
 from bot.minutes.cards.attendance import was_anybody_online
 from bot.minutes.cards.hours import describe_meeting_hours
+from bot.minutes.cards.item_names import name_item
 from bot.minutes.cards.persons import build_members_only_span
 from bot.minutes.chairs import infer_chair
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Element, Person, Spans, plain
+from bot.views import Element, Person, Spans, join_sentences, plain
+from bot.votes.cards.questions import describe_question
 
 
 def describe_meeting_days(meeting: Meeting, l10n: Localizer) -> Spans:
@@ -56,8 +60,35 @@ def render_minutes_head(tx: Transaction, meeting: Meeting, l10n: Localizer) -> l
         (l10n.minutes.words("Minutes"), minute_takers),
     )
     pairs = [(office, people) for office, people in offices if people]
-    hours = l10n.paragraph(*describe_meeting_hours(tx, meeting, l10n))
+    hours = l10n.paragraph(
+        *join_sentences(describe_meeting_hours(tx, meeting, l10n), *_describe_notice(tx, meeting, l10n))
+    )
     return [line, hours, l10n.fields(pairs)] if pairs else [line, hours]
+
+
+def _describe_notice(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Spans]:
+    """Says when the formal notice went out, and names the business that it did not have."""
+    if meeting.notice_sent_at is None:
+        return []
+    day = to_local(meeting.notice_sent_at, meeting.zone)
+    sentences = [
+        l10n.minutes.count(
+            "Notice was sent on {day}, {count} day before the meeting.",
+            "Notice was sent on {day}, {count} days before the meeting.",
+            count_notice_days(meeting, tx.now),
+            day=f"{day.day} {l10n.month(day)} {day.year}",
+        )
+    ]
+    titles = [name_item(tx, item, l10n) for item in list_later_business(tx, meeting)]
+    titles += (
+        plain(describe_question(vote.rule, l10n))
+        for vote in list_votes_held(tx, meeting)
+        if vote.item_id and not (vote.rule.straw or tx.elections.of_vote(vote.id))
+    )
+    if titles:
+        later = " · ".join(titles)
+        sentences.append(l10n.minutes.say("Added or changed after the notice: {titles}", titles=later))
+    return sentences
 
 
 def _build_chair_spans(tx: Transaction, meeting: Meeting) -> Spans:

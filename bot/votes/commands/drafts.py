@@ -13,11 +13,13 @@ example.
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import timedelta
 
-from bot.commands.command import Effect, StoredValues, Takes
+from bot.commands.command import Effect, Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.params import EVERYTHING_PARAM, GROUP_PARAM, VOTE_PARAM
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.registry import Router
 from bot.commands.values import read_new_time
 from bot.domain.expecting import expect
@@ -25,11 +27,12 @@ from bot.domain.groups.groups import Group
 from bot.domain.instants import format_local_time, is_shift, parse_new_time
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.agenda import ItemState
+from bot.domain.meetings.meeting_progress import can_be_edited
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import Routine
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import fold_text
 from bot.domain.votes.drafts import keep_translations
 from bot.domain.votes.endorsements import EndorsementSubject
@@ -61,6 +64,7 @@ from bot.votes.drafting import (
     create_draft,
     format_draft_title,
     list_drafts,
+    list_other_meetings,
     may_add_to_agenda,
     plan_draft,
     preview_draft,
@@ -254,7 +258,7 @@ def redraft(ctx: Context) -> Reply:
     ctx.authorise(DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
     edited_rule = keep_translations(vote.rule, rule_choice.read_rule(merged_ctx, group, profile))
     # The plan has the draft's times and meeting, and adds any endorsement to the rule. Nothing is stored yet.
-    plan = plan_draft(merged_ctx, group, profile, edited_rule)
+    plan = plan_draft(merged_ctx, group, profile, edited_rule, _find_chosen_meeting(ctx, vote))
     rule = _apply_version_switch(ctx, vote, plan.rule)
     ctx.tx.votes.replace_draft(
         vote.id, rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
@@ -262,6 +266,12 @@ def redraft(ctx: Context) -> Reply:
     _reset_agenda_acceptance(ctx, vote)
     ctx.log("motion-redrafted", Key.VOTE.of(vote.id), code=rule.code())
     return preview_draft(ctx, read_vote(ctx.tx, vote.id), profile)
+
+
+def _find_chosen_meeting(ctx: Context, vote: Vote) -> Meeting | None:
+    """Returns the meeting on whose agenda the draft is, unless that is over."""
+    meeting = read_meeting(ctx.tx, expect(vote.meeting_id)) if was_on_agenda(ctx.tx, vote) else None
+    return meeting if meeting and can_be_edited(meeting, ctx.now) else None
 
 
 def _apply_version_switch(ctx: Context, vote: Vote, rule: Rule) -> Rule:
@@ -333,9 +343,52 @@ def _read_kept_values(ctx: Context, vote: Vote) -> dict[str, str]:
     return kept_values
 
 
+def _list_meeting_options(ctx: Context) -> list[tuple[str, str]]:
+    return [(str(meeting.id), ctx.l10n.title(meeting)) for meeting in ctx.tx.meetings.upcoming()]
+
+
+_MEETING_PARAM = Param(
+    "meeting",
+    Takes.MEETING,
+    "Meeting",
+    optional=True,
+    keyword="at",
+    hint="Leave empty for the next meeting",
+    options=_list_meeting_options,
+)
+
+
+def _find_other_meeting(ctx: Context, vote: Vote) -> Meeting | None:
+    """Returns the meeting that the request names, unless it is the draft's own. Refuses an unfit one."""
+    if not ctx.text("meeting") or ctx.number("meeting") == vote.meeting_id:
+        return None
+    for meeting in list_other_meetings(ctx.tx, ctx.actor, vote):
+        if meeting.id == ctx.number("meeting"):
+            return meeting
+    with blame_parameter("meeting"):
+        raise Refusal(
+            "Draft {number} cannot be added to that meeting.",
+            number=vote.id,
+            remedy="The meeting must be planned and have an open agenda, "
+            "and the draft must not be on another agenda.",
+        )
+
+
+def _move_to_meeting(ctx: Context, vote: Vote, meeting: Meeting) -> Vote:
+    """Gives a draft another meeting. If it waits for the start of its meeting, its times move too."""
+    shift = meeting.starts_at - vote.opens_at if vote.opens_at else timedelta(0)
+    opens_at = meeting.starts_at if vote.opens_at else None
+    ctx.tx.votes.replace_draft(
+        vote.id, vote.rule, vote.closes_at + shift, opens_at, meeting.id, chose_close=bool(vote.chose_close)
+    )
+    return read_vote(ctx.tx, vote.id)
+
+
 def _require_fit_for_agenda(ctx: Context) -> None:
     vote = _lock_draft(ctx)
-    if not (may_add_to_agenda(ctx, vote) or was_on_agenda(ctx.tx, vote)):
+    is_choosing = OPEN_FORM_FIELD in ctx.request.args.by_name and list_other_meetings(ctx.tx, ctx.actor, vote)
+    has_meeting = _find_other_meeting(ctx, vote) or is_choosing or may_add_to_agenda(ctx, vote)
+    if not (has_meeting or was_on_agenda(ctx.tx, vote)):
         raise Refusal(
             "Draft {number} cannot be added to an agenda. "
             "Either it is not linked to a meeting, or the agenda is closed.",
@@ -353,7 +406,7 @@ def _require_fit_for_agenda(ctx: Context) -> None:
     *DRAFT_EDITING_ACTIONS,
     summary="Add a draft vote to a meeting’s agenda",
     example="hand in 12",
-    params=(motions.DRAFT_PARAM,),
+    params=(motions.DRAFT_PARAM, _MEETING_PARAM),
     title="Add a vote to the agenda",
     submit="Add vote to agenda",
     requires=_require_fit_for_agenda,
@@ -361,6 +414,8 @@ def _require_fit_for_agenda(ctx: Context) -> None:
 def hand_in(ctx: Context) -> Reply:
     """Puts a draft on the agenda, where everybody can see it. Until then only its mover sees it."""
     vote = require_vote(ctx)
+    if other_meeting := _find_other_meeting(ctx, vote):
+        vote = _move_to_meeting(ctx, vote, other_meeting)
     put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
     replan_routine_steps(ctx.tx)
     # If the document to endorse has a newer version by now, somebody must choose which one to vote on.
