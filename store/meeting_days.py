@@ -15,6 +15,7 @@ from sqlalchemy import ColumnElement, Select, Table, case, delete, exists, liter
 
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.meeting_progress import MAX_OVERRUN
+from bot.domain.meetings.proxies import ProxyRule
 from bot.domain.votes.quorum import MeetingQuorum
 from bot.domain.votes.rule import read_quorum, write_quorum
 from store.actions import Actions
@@ -50,13 +51,20 @@ class MeetingDays(Subject):
     def save_quorum(self, meeting_id: int, rule: MeetingQuorum) -> None:
         """Stores the quorum rule, unless the meeting already has one."""
         statement = insert_into(day_quorums).values(
-            meeting_id=meeting_id, quorum=write_quorum(rule.quorum), non_voters=sorted(rule.non_voters)
+            meeting_id=meeting_id,
+            quorum=write_quorum(rule.quorum),
+            non_voters=sorted(rule.non_voters),
+            proxies_per_holder=rule.proxies.per_holder,
+            counts_represented=rule.proxies.counts_for_quorum,
         )
         self._sql.execute(statement.on_conflict_do_nothing())
 
     def find_quorum(self, meeting_id: int) -> MeetingQuorum | None:
         row = self._sql.execute(select(day_quorums).filter_by(meeting_id=meeting_id)).first()
-        return MeetingQuorum(read_quorum(row.quorum), frozenset(row.non_voters)) if row else None
+        if row is None:
+            return None
+        proxies = ProxyRule(row.proxies_per_holder, row.counts_represented)
+        return MeetingQuorum(read_quorum(row.quorum), frozenset(row.non_voters), proxies)
 
     def merge_non_voters(self, duplicate_id: int, survivor_id: int) -> None:
         """Lets a personal membership count for each past quorum for which it or its duplicate counted."""

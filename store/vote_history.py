@@ -7,7 +7,7 @@ A random draw (the table `lots`) depends on one or two numbers. The first (`comm
 opens. A second one (`entered`) can be entered later.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from sqlalchemy import Select, bindparam, select, update
@@ -45,6 +45,11 @@ class VoteHistory(Subject):
     def read_merged_places(self, vote_id: int) -> MergedPlaces:
         """Returns what merges of profiles have changed on the vote's roll."""
         return read_merged_places(map(_read_step, self._sql.rows(_select_merge_steps, vote=vote_id)))
+
+    @cached_read
+    def map_proxy_holders(self, vote_id: int) -> Mapping[str, int]:
+        """Returns the holder's member id for each unit that is represented by a proxy."""
+        return {row.unit: row.member_id for row in self._sql.rows(_select_proxy_steps, vote=vote_id)}
 
     def add_rerun(self, vote_id: int, rerun_id: int) -> None:
         """Links a vote to its rerun. The table's primary key allows only one."""
@@ -96,3 +101,7 @@ def _select_merge_steps() -> Select[Any]:
 
 def _select_draw_numbers() -> Select[Any]:
     return select(lots).where(lots.c.vote_id == bindparam("vote"))
+
+
+def _select_proxy_steps() -> Select[Any]:
+    return _select_steps().where(steps.c.kind == StepKind.REPRESENTED.value)

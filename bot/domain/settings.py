@@ -98,6 +98,8 @@ def describe_settings(community: Community) -> dict[Setting, str]:
         setting: format_period_setting(period) for setting, period in collect_periods(community).items()
     }
     values[Setting.DAY_BEFORE] = "yes" if reminds_on_day_before(community) else "no"
+    values[Setting.PROXIES] = str(community.proxies.per_holder)
+    values[Setting.PROXIES_IN_QUORUM] = "yes" if community.proxies.counts_for_quorum else "no"
     if profiles := community.plenary_profiles:
         values[Setting.QUORUM] = format_quorum_setting(profiles[0].quorum)
     if calendar := community.calendar:

@@ -18,6 +18,7 @@ from datetime import datetime, timedelta
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
+from bot.domain.votes.rule import takes_proxies
 from bot.domain.votes.votes import Vote, VoteState, is_open_long_enough
 from bot.facts.entered_ballots import count_entered_ballots
 from bot.facts.hall import is_show_of_hands
@@ -113,5 +114,6 @@ def list_delegated_units(tx: Transaction, vote: Vote) -> tuple[set[str], set[str
         and any(rank is Rank.DELEGATE for _, rank in tx.voters.of_unit(vote, unit.id))
     }
     ballots = tx.ballots.list_current(vote.id)
-    delegate_voted_units = {ballot.unit for ballot in ballots if ballot.rank is Rank.DELEGATE}
+    is_any_rank_enough = takes_proxies(vote.rule)  # a vote does not wait for the giver of a proxy
+    delegate_voted_units = {b.unit for b in ballots if b.rank is Rank.DELEGATE or is_any_rank_enough}
     return units_with_delegate, delegate_voted_units

@@ -15,11 +15,12 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.attendance import list_departed, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
-from bot.domain.people.delegations import read_unit_id
+from bot.domain.people.delegations import Rank, read_unit_id
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.hall import find_current_session_id, list_present_now
 from bot.facts.meetings import list_votes_held
+from bot.facts.proxies import map_holders
 from bot.facts.votes import list_excluded_units, map_organisation_units
 from bot.ports import Transaction
 
@@ -37,11 +38,11 @@ class EntryLimit:
     themselves.
     """
     voted: frozenset[str]
-    """The voters who have cast their own ballot."""
+    """The voters who have cast their own ballot, or whose proxy has."""
     entered: frozenset[str]
-    """The voters whose ballot a secretary has entered."""
+    """The voters whose ballot or proxy a secretary has entered."""
     secretaries: frozenset[str]
-    """The units of this secretary and of everybody else who has entered a ballot.
+    """The units of this secretary and of everybody else who has entered a ballot or a proxy.
 
     Their own ballots count as controlled by the secretaries, even before they are cast.
     """
@@ -100,14 +101,36 @@ def read_entry_limit(tx: Transaction, vote: Vote, meeting: Meeting, secretary_id
     present = _to_units(tx, vote, list_present_now(tx, meeting)) & eligible
     ballots = tx.ballots.list_current(vote.id)
     voted = frozenset(ballot.unit for ballot in ballots if not ballot.is_recorded)
-    confirmed = voted | _list_confirmed_present(tx, vote, meeting)
+    own = frozenset(b.unit for b in ballots if b.rank is Rank.DELEGATE and not b.is_recorded)
+    proxies = _map_entered_proxies(tx, vote, own)
+    confirmed = own | _list_confirmed_present(tx, vote, meeting)
     return EntryLimit(
         present=present,
         headcount=len(present & confirmed),
         voted=voted,
-        entered=frozenset(ballot.unit for ballot in ballots if ballot.is_recorded),
-        secretaries=_list_secretaries(tx, vote, secretary_id) & eligible,
+        entered=frozenset(ballot.unit for ballot in ballots if ballot.is_recorded).union(proxies),
+        secretaries=_list_secretaries(tx, vote, {secretary_id, *proxies.values()}) & eligible,
     )
+
+
+def _map_entered_proxies(tx: Transaction, vote: Vote, own: frozenset[str]) -> dict[str, int]:
+    """Returns who has entered the proxy of each unit that is represented by one and is not in `own`.
+
+    A proxy that has ended since the vote opened still counts, because its ballot does.
+    """
+    holders = map_holders(tx, vote)
+    if not holders:
+        return {}
+    opened_at = expect(vote.opened_at)
+    at_opening = {
+        proxy.giver_id: proxy
+        for proxy in tx.proxies.of_meeting(expect(vote.meeting_id))
+        if proxy.was_used and proxy.given_at <= opened_at
+    }
+    proxies = {
+        u: at_opening.get(tx.organisations.get(read_unit_id(u)).person_id or 0) for u in holders.keys() - own
+    }
+    return {unit: expect(proxy.secretary_id) for unit, proxy in proxies.items() if proxy and proxy.is_entered}
 
 
 def _list_confirmed_present(tx: Transaction, vote: Vote, meeting: Meeting) -> frozenset[str]:
@@ -126,10 +149,10 @@ def _list_confirmed_present(tx: Transaction, vote: Vote, meeting: Meeting) -> fr
     return _to_units(tx, vote, list_present(trusted_marks) - list_departed(trusted_marks))
 
 
-def _list_secretaries(tx: Transaction, vote: Vote, secretary_id: int) -> frozenset[str]:
-    """Returns the units of this secretary and of everybody who has entered a ballot in the vote."""
+def _list_secretaries(tx: Transaction, vote: Vote, secretary_ids: set[int]) -> frozenset[str]:
+    """Returns the units of these secretaries and of everybody who has entered a ballot in the vote."""
     steps = (step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.RECORDED)
-    member_ids = {secretary_id, *(step.member_id for step in steps if step.member_id)}
+    member_ids = {*secretary_ids, *(step.member_id for step in steps if step.member_id)}
     members = tx.people.list_by_ids(member_ids)
     return _to_units(tx, vote, (member.organisation_id for member in members if member.organisation_id))
 

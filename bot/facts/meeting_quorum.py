@@ -5,17 +5,19 @@ when the meeting began, and the members when it ended. In a club, each member is
 `Mark` is one record of attendance.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meeting_progress import MAX_OVERRUN
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.proxies import Room, select_proxies
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import organisation_unit
-from bot.domain.votes.quorum import MeetingQuorum, count_needed
+from bot.domain.votes.quorum import Gathering, MeetingQuorum, count_needed
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.hall import list_early_leavers
+from bot.facts.proxies import list_minuted_proxies, to_member_ids
 from bot.ports import Transaction
 
 
@@ -23,11 +25,11 @@ from bot.ports import Transaction
 class SessionCount:
     """The numbers of voters at one session."""
 
-    present: int
+    present: Gathering
     """Everybody who attended, including those who left early."""
-    peak: int
+    peak: Gathering
     """The largest number who are known to have been present at the same time."""
-    remaining: int
+    remaining: Gathering
     """Those who did not leave early."""
 
 
@@ -56,7 +58,7 @@ def read_current_quorum_rule(tx: Transaction) -> MeetingQuorum | None:
     non_voters = (
         member.id for member in members if not member.votes or organisation_unit(member.id) in locked_out
     )
-    return MeetingQuorum(usual_profile.quorum, frozenset(non_voters))
+    return MeetingQuorum(usual_profile.quorum, frozenset(non_voters), tx.community.proxies)
 
 
 def find_quorum_rule(tx: Transaction, meeting: Meeting) -> MeetingQuorum | None:
@@ -79,22 +81,36 @@ def count_quorum(tx: Transaction, meeting: Meeting) -> QuorumCount | None:
     # The roll is everybody who could vote on that day.
     roll = {*tx.days.list_organisations(meeting.id), *list_present(marks)} - rule.non_voters
     roll_marks = [mark for mark in marks if mark.organisation_id in roll]
+    needed = count_needed(rule.quorum, len(roll))
+    proxies = list_minuted_proxies(tx, meeting.id)
+    voter_ids = to_member_ids(tx, roll) if proxies else frozenset()
+
+    def gather(present: Collection[int]) -> Gathering:
+        room = Room(voter_ids, to_member_ids(tx, present) if proxies else frozenset())
+        represented = len(select_proxies(proxies, room, rule.proxies).applying)
+        return Gathering(len(present), len(roll), needed, represented, rule.proxies.counts_for_quorum)
+
     sessions = [
-        _count_session(tx, meeting, session, roll_marks) if session.id in marked_session_ids else None
+        _count_session(tx, meeting, session, roll_marks, gather) if session.id in marked_session_ids else None
         for session in tx.sessions.of_meeting(meeting.id)
     ]
-    return QuorumCount(needed=count_needed(rule.quorum, len(roll)), eligible=len(roll), sessions=sessions)
+    return QuorumCount(needed=needed, eligible=len(roll), sessions=sessions)
 
 
 def _count_session(
-    tx: Transaction, meeting: Meeting, session: Session, marks: Sequence[Mark]
+    tx: Transaction,
+    meeting: Meeting,
+    session: Session,
+    marks: Sequence[Mark],
+    gather: Callable[[Collection[int]], Gathering],
 ) -> SessionCount:
+    """`gather` counts the given members, and those whom they represent."""
     session_marks = [mark for mark in marks if mark.session_id == session.id]
     present = list_present(session_marks)
     leavers = list_early_leavers(tx, meeting, session)
     arrived: set[int] = set()
     departed: set[int] = set()
-    peak = 0
+    peak = gather(frozenset())
     for mark in session_marks:
         if mark.organisation_id not in present:
             continue
@@ -102,5 +118,5 @@ def _count_session(
         # Somebody who came back is not among the leavers, and counts as present throughout.
         if mark.has_left and mark.organisation_id in leavers:
             departed.add(mark.organisation_id)
-        peak = max(peak, len(arrived - departed))
-    return SessionCount(present=len(present), peak=peak, remaining=len(present - leavers))
+        peak = max(peak, gather(arrived - departed), key=lambda one: (one.counted, one.present))
+    return SessionCount(present=gather(present), peak=peak, remaining=gather(present - leavers))

@@ -20,6 +20,7 @@ from bot.domain.votes.rolls import as_unit, find_top_organisation
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.hall import list_early_leavers, list_present_now
 from bot.facts.meeting_quorum import count_quorum
+from bot.facts.proxies import find_representation
 from bot.facts.votes import list_plenary_units
 from bot.ports import Transaction
 
@@ -34,7 +35,8 @@ def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     present_ids = list_present_now(tx, meeting) if tx.community.is_club else _list_in_session(tx, meeting)
     present_count = _count_on_roll(tx, present_ids, roll)
     needed = count_needed(usual_profile.quorum, len(roll)) if usual_profile else 0
-    return Gathering(present_count, eligible=len(roll), needed=needed)
+    represented = len(find_representation(tx, meeting).applying)
+    return Gathering(present_count, len(roll), needed, represented, tx.community.proxies.counts_for_quorum)
 
 
 def take_headcount(tx: Transaction, meeting: Meeting) -> Headcount | None:
@@ -48,7 +50,10 @@ def take_headcount(tx: Transaction, meeting: Meeting) -> Headcount | None:
     is_after_meeting = tx.now >= find_latest_end(meeting)
     gathering = _count_attendees(tx, meeting) if is_after_meeting else count_present(tx, meeting)
     quorum = gathering.needed if tx.community.is_club else 0
-    return Headcount(gathering.present, quorum, is_after_meeting) if gathering.present else None
+    if not gathering.present:
+        return None
+    counts_represented = gathering.counts_represented or not gathering.represented
+    return Headcount(gathering.present, quorum, is_after_meeting, gathering.represented, counts_represented)
 
 
 def _count_attendees(tx: Transaction, meeting: Meeting) -> Gathering:
@@ -58,8 +63,9 @@ def _count_attendees(tx: Transaction, meeting: Meeting) -> Gathering:
     """
     # `count_quorum` has a result only in a club.
     if quorum_count := count_quorum(tx, meeting):
-        max_present = max((session.present for session in quorum_count.sessions if session), default=0)
-        return Gathering(max_present, quorum_count.eligible, quorum_count.needed)
+        nobody = Gathering(0, quorum_count.eligible, quorum_count.needed)
+        gatherings = (session.present for session in quorum_count.sessions if session)
+        return max(gatherings, key=lambda gathering: gathering.counted, default=nobody)
     attendees = list_present(tx.attendance.of_meeting(meeting.id))
     gathering = count_present(tx, meeting)
     attendee_count = _count_on_roll(tx, attendees, _list_roll(tx, meeting))

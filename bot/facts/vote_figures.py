@@ -11,12 +11,14 @@ from functools import lru_cache
 from bot.domain.counting.figures import ChoiceCounts, Circumstances, Figures, count_figures
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import list_present
+from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Base, Kind, QuorumOf, Secrecy
 from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.history import Withdrawals, awaits_random_draw, read_withdrawals
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Ballot, Disclosure, Vote, determine_disclosure
 from bot.facts.hall import list_leavers_before_vote
+from bot.facts.proxies import map_holders
 from bot.facts.votes import list_excluded_units, map_organisation_units
 from bot.ports import Transaction
 from bot.ports.record import VOTE_CLOSED_EVENT
@@ -53,7 +55,16 @@ def _count_figures(rule: Rule, counts: tuple[tuple[str, int], ...], circumstance
 
 def find_disclosure(tx: Transaction, vote: Vote) -> Disclosure:
     """Returns how much of a result may be shown. A secret vote with few ballots shows less."""
-    return determine_disclosure(vote.rule.secrecy, tx.ballots.count_turnout(vote.id).cast)
+    return determine_disclosure(vote.rule.secrecy, _count_people_who_voted(tx, vote))
+
+
+def _count_people_who_voted(tx: Transaction, vote: Vote) -> int:
+    """The holder of proxies counts once, because she knows all ballots that she has cast."""
+    if vote.rule.secrecy is Secrecy.OPEN or not map_holders(tx, vote):
+        return tx.ballots.count_turnout(vote.id).cast
+    ballots = find_counted_ballots(tx, vote).values()
+    own_voter_ids = [ballot.member_id for ballot in ballots if ballot.rank is Rank.DELEGATE]
+    return len(own_voter_ids) + len({ballot.member_id for ballot in ballots} - {*own_voter_ids})
 
 
 def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
@@ -93,7 +104,7 @@ def find_withdrawals(tx: Transaction, vote: Vote) -> Withdrawals:
 def _count_present(tx: Transaction, vote: Vote) -> int:
     """Counts the units on the roll that were at the meeting before the close, except the excluded ones.
 
-    A unit that had left before the vote opened is not present.
+    A unit that had left before the vote opened is not present. One that is represented by a proxy is.
     """
     if vote.meeting_id is None:
         return 0
@@ -106,5 +117,5 @@ def _count_present(tx: Transaction, vote: Vote) -> int:
     until = min(vote.closed_at or tx.now, vote.closes_at)
     present = list_present(tx.attendance.of_meeting(vote.meeting_id, until))
     present -= list_leavers_before_vote(tx, vote.meeting_id, vote)
-    present_units = set(map_organisation_units(tx, vote, present).values())
+    present_units = set(map_organisation_units(tx, vote, present).values()) | map_holders(tx, vote).keys()
     return len(present_units.intersection(vote.rule.units) - list_excluded_units(tx, vote))

@@ -145,7 +145,7 @@ def count_hands(
     # The threshold is raised only if the form's checkbox for two thirds is ticked.
     rule = apply_two_thirds(ctx, _find_rule(ctx.tx))
     eligible = max(_count_eligible(ctx.tx, meeting, rule.roll, headcount), hands.total)
-    present = headcount.present if headcount else hands.total
+    present = headcount.voters if headcount else hands.total
     tally = Tally(eligible, hands.yes, hands.no, hands.abstain, present=present)
     result = determine_motion_result(rule, tally)
     if headcount and headcount.lacks_quorum:
@@ -158,11 +158,11 @@ def _check_total(
     ctx: Context, meeting: Meeting, hands: RaisedHands, headcount: Headcount | None, remedy: str
 ) -> None:
     """Refuses more hands than there are voters present or, without a headcount, voters at all."""
-    if headcount and hands.total > headcount.present:
+    if headcount and hands.total > headcount.voters:  # hands may include those who are represented
         raise Refusal(
             "You entered more votes ({hands}) than there are voters present ({present}).",
             hands=hands.total,
-            present=headcount.present,
+            present=headcount.voters,
             remedy=remedy,
         )
     voters = _count_eligible(ctx.tx, meeting, Roll.EVERYBODY, headcount=None)
@@ -221,7 +221,7 @@ def _count_eligible(tx: Transaction, meeting: Meeting, roll: Roll, headcount: He
     """Returns how many could vote. Without a headcount, a roll of those present counts all members."""
     if roll is Roll.PRESENT:
         if headcount:
-            return headcount.present
+            return headcount.voters
         roll = Roll.EVERYBODY
     units = list_plenary_units(tx, roll, meeting.id)
     # A club does not count members who may have left and can no longer sign in.

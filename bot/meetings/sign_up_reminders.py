@@ -26,6 +26,7 @@ from bot.facts.meetings import (
 )
 from bot.meetings.cards.announcements import count_calendar_days, describe_start
 from bot.meetings.cards.meetings import render_meeting_line
+from bot.meetings.cards.proxies import render_own_proxies
 from bot.meetings.cards.sign_ups import (
     build_registration_buttons,
     describe_own_answer,
@@ -323,7 +324,10 @@ def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
     if not meeting.is_ahead(tx.now):
         return mark_outdated(card, describe_meeting_end(meeting, tx.now, l10n))
     if own_answer:
-        return l10n.card(card.title, *card.body, l10n.button("Change", "attend", str(meeting.id), form=True))
+        change_button = l10n.button("Change", "attend", str(meeting.id), form=True)
+        return l10n.card(
+            card.title, *card.body, *render_own_proxies(tx, meeting, reader, l10n), change_button
+        )
     return l10n.card(card.title, *card.body, build_registration_buttons(tx, meeting, l10n))
 
 

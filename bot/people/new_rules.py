@@ -31,6 +31,7 @@ from bot.views import Card, Style, Text
 
 _MEETING_DAY_FACT = "meeting day"
 _USUAL_VOTE_FACT = "usual vote"
+_PROXIES_FACT = "proxy rule"
 _MAX_DRAFTS = 10_000
 
 
@@ -43,6 +44,7 @@ def _collect_facts(community: Community) -> Facts:
         _MEETING_DAY_FACT: f"{values[Setting.RULE]} {values[Setting.AT]} {zone}",
         # `OPEN_FOR` is the voting period.
         _USUAL_VOTE_FACT: f"{values[Setting.QUORUM]} {values[Setting.OPEN_FOR]}",
+        _PROXIES_FACT: f"{values[Setting.PROXIES]} {values[Setting.PROXIES_IN_QUORUM]}",
         **{profile.slug: _hash_profile_rules(community, profile) for profile in community.profiles},
     }
 
@@ -104,6 +106,8 @@ class CommunityRulesChanged(ChangeNotice):
 def _render_changed_voting_rules(tx: Transaction, changed_facts: Facts, l10n: Localizer) -> Iterator[Text]:
     if _USUAL_VOTE_FACT in changed_facts and tx.community.plenary_profiles:
         yield l10n.paragraph(*cards.describe_voting_rules(tx, l10n))
+    if _PROXIES_FACT in changed_facts:
+        yield l10n.paragraph(*cards.describe_proxy_rule(tx.community.proxies, l10n))
     names = [
         choose_name(profile.names, l10n.language)
         for profile in tx.community.profiles

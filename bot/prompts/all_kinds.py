@@ -50,6 +50,7 @@ from bot.meetings.calendar_invitations import CalendarInvitation
 from bot.meetings.cards.check_ins import CheckInAsked, CheckInOverruled
 from bot.meetings.cards.missing import MissingItemsReminder
 from bot.meetings.cards.notices import MeetingNotice, NoticeSent
+from bot.meetings.cards.proxies import ProxyEnded, ProxyGiven
 from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes
 from bot.meetings.cards.routine import FinalResultsNotice, PublishMinutesNotice
 from bot.meetings.changes import (
@@ -226,6 +227,8 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     UpdateRequested,
     NomineeAnswered,
     NoticeSent,
+    ProxyEnded,
+    ProxyGiven,
     ObjectionRaised,
     ObjectionStands,
     ObjectionWithdrawn,

@@ -8,10 +8,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.domain.keys import Key
-from bot.domain.people.delegations import build_personal_voter, organisation_unit, seat_unit
+from bot.domain.people.delegations import Rank, build_personal_voter, organisation_unit, seat_unit
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
 from bot.domain.votes.history import StepKind
+from bot.domain.votes.rule import takes_proxies
 from bot.domain.votes.votes import LIVE_STATES, Vote
 from bot.facts.votes import lock_vote, read_consensus_call
 from bot.ports import Transaction
@@ -79,13 +80,17 @@ def _choose_place(tx: Transaction, places: Places) -> str:
     """Returns the place with a recusal, the first objection or the latest ballot, or else the survivor's.
 
     A recusal cannot be undone, and the first objection determines when a consensus call ends. The person's
-    own ballot beats one that a secretary has entered.
+    own ballot beats one that a secretary has entered, and both beat a proxy's.
     """
     vote = places.vote
     recused = tx.ballots.list_recused_units(vote.id)
     objecting = [objection.unit for objection in read_consensus_call(tx, vote).objections]
     ballots = [ballot for unit in places.units for ballot in tx.ballots.of_unit(vote.id, unit)]
-    ballots.sort(key=lambda ballot: (not ballot.is_recorded, ballot.cast_at), reverse=True)
+    proxy_rank = Rank.ALTERNATE if takes_proxies(vote.rule) else None
+    ballots.sort(
+        key=lambda ballot: (ballot.rank is not proxy_rank, not ballot.is_recorded, ballot.cast_at),
+        reverse=True,
+    )
     preferred = (*sorted(recused), *objecting, *(ballot.unit for ballot in ballots), *places.units)
     return next(unit for unit in preferred if unit in places.units)
 

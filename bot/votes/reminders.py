@@ -22,6 +22,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Unit, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.hall import is_show_of_hands
 from bot.facts.meetings import list_attendees, read_meeting
+from bot.facts.proxies import map_lasting_proxies
 from bot.notifications.audience import Recipient
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Timing, ToDo
@@ -38,6 +39,7 @@ from bot.votes.cards.own_ballots import (
     render_own_view,
     render_vote_request,
 )
+from bot.votes.cards.proxies import build_proxy_buttons
 from bot.votes.cards.questions import (
     build_details_button,
     describe_change_deadline,
@@ -175,7 +177,8 @@ class VoteReminder(BallotRequest, Reminder):
         # A member who has inherited a place in a merge was already asked through their other profile.
         steps = tx.vote_history.steps(vote.id)
         inherited_at = {step.unit: step.at for step in steps if step.kind is StepKind.INHERITED}
-        silent_units = facts.list_units_without_ballot(tx, vote)
+        represented = map_lasting_proxies(tx, vote)  # their holders are asked instead
+        silent_units = [u for u in facts.list_units_without_ballot(tx, vote) if u.id not in represented]
         tx.preload_people(silent_units)
         for unit in silent_units:
             # A delegate is asked from the opening, and an alternate usually only on the last day. A recipient
@@ -258,7 +261,8 @@ def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> C
         changeable_until,
     )
     change_button = l10n.button("Change", "change", format_stamped_number(vote))
-    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*spans), change_button)
+    proxy_buttons = build_proxy_buttons(tx, vote, ctx.reader.id, l10n)
+    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*spans), *proxy_buttons, change_button)
 
 
 def _render_result(tx: Transaction, vote: Vote, unit: Unit, l10n: Localizer) -> Card:

@@ -19,6 +19,7 @@ from bot.domain.votes.votes import Unit, Vote
 from bot.facts.hall import is_room_profile, list_current_marks
 from bot.facts.item_votes import is_for_those_present
 from bot.facts.meetings import find_current_meeting
+from bot.facts.proxies import find_member_unit, find_profile_representation
 from bot.facts.quorum import count_present
 from bot.facts.votes import count_voting_members
 from bot.ports import Transaction
@@ -42,9 +43,11 @@ def require_ready_room(tx: Transaction, draft: Vote, units: Collection[Unit], pr
     Only a meeting with its quorum can decide for a club without asking all members.
     """
     meeting = _find_deciding_meeting(tx, profile)
-    if meeting is None or len(units) >= count_voting_members(tx):
+    if meeting is None:
         return
     attendance = count_present(tx, meeting)
+    if len(units) - attendance.represented >= count_voting_members(tx):  # everybody is asked
+        return
     if attendance.missing:
         raise _explain_missing_quorum(tx, draft, meeting, attendance)
     for member_id, mark in _find_overruled_voters(tx, meeting).items():
@@ -61,6 +64,20 @@ def note_overruled_voters(tx: Transaction, vote: Vote, profile: Profile) -> None
     meeting = _find_deciding_meeting(tx, profile) if profile.roll is Roll.PRESENT else None
     for member_id in _find_overruled_voters(tx, meeting) if meeting else ():
         tx.vote_history.add_step(vote.id, StepKind.MARKED_ABSENT, member_id)
+
+
+def note_proxies(tx: Transaction, vote: Vote, profile: Profile) -> None:
+    """Stores and logs which proxies apply in a vote that has just opened, and which are beyond the limit."""
+    representation = find_profile_representation(tx, profile)
+    for proxy in representation.applying:
+        giver, holder = (find_member_unit(tx, member_id) for member_id in (proxy.giver_id, proxy.holder_id))
+        if giver in vote.rule.units and holder in vote.rule.units:
+            tx.vote_history.add_step(vote.id, StepKind.REPRESENTED, proxy.holder_id, giver)
+            tx.proxies.mark_used(proxy.id)
+            details: dict[str, str | int] = {"proxy": proxy.id, "unit": giver, "holder": holder}
+            tx.log.append("proxy-applied", Key.VOTE.of(vote.id), details)
+    for proxy in representation.beyond_limit:
+        tx.vote_history.add_step(vote.id, StepKind.PROXY_NOT_COUNTED, proxy.giver_id)
 
 
 def _find_deciding_meeting(tx: Transaction, profile: Profile) -> Meeting | None:
@@ -93,7 +110,7 @@ def _explain_missing_quorum(tx: Transaction, draft: Vote, meeting: Meeting, atte
 def build_quorum_refusal(meeting: Meeting, gathering: Gathering) -> Refusal:
     return QuorumMissing(
         "Too few members are marked as present ({here} of the {needed} needed).",
-        here=gathering.present,
+        here=gathering.counted,
         needed=gathering.needed,
     ).offer("Take attendance", "attendance", str(meeting.id))
 

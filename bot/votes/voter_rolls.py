@@ -12,6 +12,7 @@ must have been represented for at least `profile.joined_for`.
 from collections.abc import Mapping, Sequence
 
 from bot.domain.elections.seats import is_in_constituency
+from bot.domain.expecting import expect
 from bot.domain.groups.memberships import Membership
 from bot.domain.people.delegations import read_unit_id
 from bot.domain.people.organisations import Organisation
@@ -20,9 +21,10 @@ from bot.domain.votes import rolls
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.elections import find_constituency
+from bot.facts.proxies import find_profile_representation
 from bot.facts.standing import list_inactive_organisations
 from bot.facts.vote_lookalikes import SecondProfile, drop_second_profiles, find_second_profiles
-from bot.facts.votes import list_plenary_units
+from bot.facts.votes import find_voting_unit, list_plenary_units
 from bot.ports import Transaction
 
 
@@ -57,6 +59,7 @@ def _list_units_with_lookalikes(
 ) -> tuple[Unit, ...]:
     if profile.body is Body.PLENARY:
         units = list_plenary_units(tx, profile.roll, meeting_id)
+        units += tuple(unit for unit in _list_represented_units(tx, profile) if unit not in units)
     elif profile.body is Body.SEATS:
         units = tuple(tx.seats.voting_units(group_id))
     else:
@@ -64,6 +67,12 @@ def _list_units_with_lookalikes(
     # A club leaves out members who may have left and can no longer sign in.
     locked_out = list_locked_out_units(tx)
     return tuple(unit for unit in units if unit.id not in locked_out)
+
+
+def _list_represented_units(tx: Transaction, profile: Profile) -> list[Unit]:
+    proxies = find_profile_representation(tx, profile).applying
+    givers = tx.people.list_by_ids([proxy.giver_id for proxy in proxies]) if proxies else ()
+    return [find_voting_unit(tx, expect(giver.organisation_id)) for giver in givers]
 
 
 def list_group_units(tx: Transaction, group_id: int) -> tuple[Unit, ...]:

@@ -136,6 +136,7 @@ INVENTORY: Mapping[str, TableInventory] = {
     "registrations": TableInventory(PersonalDataKind.WORK, codes="attendance"),
     "sign_ups": _erased_with_member(PersonalDataKind.WORK, codes="attendance"),
     "guests": TableInventory(PersonalDataKind.PEOPLE, words="name", codes="presence"),
+    "proxies": TableInventory(PersonalDataKind.WORK),
     "backgrounds": TableInventory(PersonalDataKind.WORK, words="text papers", codes="about"),
     "marks": TableInventory(PersonalDataKind.WORK, codes="presence"),
     "agenda_items": TableInventory(

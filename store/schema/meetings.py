@@ -129,6 +129,21 @@ guests = table(
 `may_be_namesake` is false if no member or other guest had the same name when the guest was added.
 """
 
+proxies = table(
+    "proxies",
+    id_column(),
+    Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
+    Column("giver_id", Id, ForeignKey("members.id"), nullable=False),
+    Column("holder_id", Id, ForeignKey("members.id"), nullable=False),
+    Column("secretary_id", Id, ForeignKey("members.id")),
+    instant_column("given_at"),
+    optional_instant_column("confirmed_at"),
+    optional_instant_column("ended_at"),
+    Column("was_used", Flag, nullable=False, server_default="0"),
+    never_reuse_ids=True,
+)
+"""Who may vote for whom at a club's meeting. `Proxy` explains the columns."""
+
 backgrounds = table(
     "backgrounds",
     Column("about", Text, primary_key=True),
@@ -336,6 +351,8 @@ minutes = table(
     Column("quorum", Integer),
     Column("is_late", Flag),
     Column("is_rejected", Flag, nullable=False, server_default="0"),
+    Column("represented", Integer, nullable=False, server_default="0"),
+    Column("counts_represented", Flag, nullable=False, server_default="1"),
     UniqueConstraint("meeting_id", "kind", "number"),
     never_reuse_ids=True,
 )
@@ -348,6 +365,7 @@ minutes = table(
 - `is_rejected` says that the proposal was rejected without a show of hands.
 - `present` and `quorum` say how many voters were present and how many had to be. `is_late` says that the
   decision was recorded after the meeting.
+- `represented` is how many more had a proxy there. `counts_represented` says whether they count as present.
 """
 
 
@@ -458,10 +476,12 @@ day_quorums = table(
     Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True, autoincrement=False),
     Column("quorum", Json, nullable=False),
     Column("non_voters", Json, nullable=False),
+    Column("proxies_per_holder", Integer, nullable=False, server_default="0"),
+    Column("counts_represented", Flag, nullable=False, server_default="1"),
 )
 """The quorum rule that applied when a club's meeting began.
 
-`non_voters` has the ids of the organisations without a vote.
+`non_voters` has the ids of the organisations without a vote. The last two columns are its `ProxyRule`.
 """
 
 day_owners = table(

@@ -119,7 +119,7 @@ def test_a_move_or_an_outage_never_shortens_it_silently(club: Makers) -> None:
     club.go_to(NOTICE_AT + timedelta(days=2))
     assert "days given: 19, days required: 21" in club.told("Sam")
 
-    assert "days given: 12" in club.reads("Sam", "meeting 2 date 2026-11-05 19:00")
+    assert "days given: 12" in club.reads("Sam", "meeting 2 date 2026-11-05 18:00")
 
 
 def test_nobody_loses_their_vote_between_the_notice_and_the_end_of_its_meeting(club: Makers) -> None:
@@ -133,7 +133,7 @@ def test_nobody_loses_their_vote_between_the_notice_and_the_end_of_its_meeting(c
 
 
 def test_the_calendar_keeps_the_title_and_the_days(club: Makers) -> None:
-    club.load(FILE.replace("19:00", "18:30"))
+    club.load(FILE.replace("18:00", "18:30"))
     club.do(lambda tx: plan_calendar(tx, list_occurrences))
 
     assert (read(club).title, read(club).notice_days, read(club).starts_at.minute) == (TITLE, 21, 30)

@@ -152,7 +152,7 @@ def merge(club: Makers, duplicate: str, survivor: str) -> None:
 
 
 def test_a_list_adds_members_without_a_vote_and_changes_nobody_elses(club: Makers) -> None:
-    rows = "Name,Can vote\nWyn Price,no\nZoe Hill,yes\nEli,no"
+    rows = "Name,Email,Can vote\nWyn Price,wyn@example.org,no\nZoe Hill,zoe@example.org,yes\nEli,,no"
 
     preview = club.asks("Sam", *split_command(f"import {rows}"))
     club.agrees("Sam", preview)

@@ -18,6 +18,7 @@ from adapters.formats.community.logo import parse_logo
 from adapters.formats.community.profile_schema import ProfileShape, Voters
 from adapters.formats.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
 from bot.domain.community import GroupKind, Logo, MemberKind, Milestone, PhasePlan
+from bot.domain.meetings.proxies import MAX_PROXIES_PER_HOLDER
 from bot.domain.people.retention import DEFAULT_RETENTION, MIN_RETENTION, PersonalDataKind
 from bot.domain.profiles import Quorum
 from bot.domain.spelling import quote_text
@@ -216,6 +217,9 @@ class VotesShape(Entry):
 
     quorum: Annotated[Quorum | None, PlainValidator(values.parse_quorum)] = None
     open_for: _DayToYear | None = None
+    proxies: Annotated[int, Field(ge=0, le=MAX_PROXIES_PER_HOLDER)] = 0
+    """How many proxies one member may hold at a meeting."""
+    proxies_in_quorum: bool = True
 
 
 class RecordShape(Entry):

@@ -9,6 +9,7 @@ A "short key" is a key in these two sections, and changes several detailed keys 
 - `reminders.day_before`: whether participants get a reminder on the day before.
 - `votes.quorum` and `votes.open_for`: the quorum and the voting period (`window`) of the plenary's vote
   profiles.
+- `votes.proxies` and `votes.proxies_in_quorum`: the rule for proxies.
 
 All times are durations before the meeting, so a longer one is earlier. `community.prompts` are the reminder
 rules, each with its kind (`about`) and its times (`before`). A `Setting` is a key that a secretary can also
@@ -26,6 +27,7 @@ from adapters.formats.community.document import Document
 from adapters.formats.community.schema import CommunityShape, RemindersShape, VotesShape
 from adapters.formats.community.values import write_duration
 from bot.domain.community import Community, PromptRule, Setting
+from bot.domain.meetings.proxies import ProxyRule
 from bot.domain.profiles import Profile
 from bot.domain.settings import (
     DAY,
@@ -70,6 +72,7 @@ def apply_short_keys(community: Community, shape: CommunityShape, tree: dict[str
     """
     community = replace(
         community,
+        proxies=ProxyRule(shape.votes.proxies, shape.votes.proxies_in_quorum),
         explicit_settings=frozenset(_list_stated(tree)),
         overridden_settings=frozenset(_list_overruled(community, tree)),
         profiles=tuple(_apply_votes(community, profile, shape.votes, tree) for profile in community.profiles),

@@ -65,6 +65,7 @@ from bot.meetings.cards.participants import (
     render_apology_and_guest_counts,
     render_participant_list,
 )
+from bot.meetings.cards.proxies import render_own_proxies
 from bot.meetings.cards.sign_ups import render_participation, render_registration
 from bot.meetings.cards.whereabouts import format_meeting_place
 from bot.minutes.cards import minutes as minutes_cards
@@ -263,6 +264,7 @@ def build_personal_card(tx: Transaction, meeting: Meeting, visit: Visit) -> Cont
     is_attending = is_signed_up(tx, meeting, member.organisation_id) and answer not in (None, Attendance.NO)
     status_lines = [own_status] if is_attending else [own_status, *organisation_status]
     tasks = describe_member_duties(tx, meeting, member, l10n)
+    proxies = render_own_proxies(tx, meeting, member, l10n)
     time_zone_notes = [l10n.words("Local time: {place}", place=visit.zone_name)]
     if to_local(meeting.starts_at, meeting.zone) != to_local(meeting.starts_at, visit.zone):
         meeting_zone_name = replace(visit, zone=meeting.zone).zone_name
@@ -270,7 +272,7 @@ def build_personal_card(tx: Transaction, meeting: Meeting, visit: Visit) -> Cont
     return {
         "begins": visit.reader.format_time(meeting.starts_at),
         "clocks": " · ".join(time_zone_notes),
-        "lines": (*status_lines, *tasks),
+        "lines": (*status_lines, *tasks, *l10n.card("", *proxies).body),
         "has_answered": answer is not None,
         "comes": answer is not Attendance.NO,
         "buttons": buttons.buttons if isinstance(buttons, Actions) else (),

@@ -39,6 +39,7 @@ from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
 from bot.facts.routine import opens_with_item
 from bot.facts.votes import find_draft_command, list_open_votes
 from bot.meetings.cards.chairing import build_next_buttons, describe_next_item
+from bot.meetings.cards.proxies import render_uncounted_proxies
 from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
 from bot.minutes.cards.actions import render_action
@@ -92,6 +93,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "link": meeting.link,
         "hall": hall,
         "room": describe_attendance(tx, meeting, visit.l10n),
+        "uncounted": render_uncounted_proxies(tx, meeting, visit.l10n),
         "item": item,
         "name": item_name,
         "heading": f"{items.index(item) + 1}. {item_name}" if item else "",

@@ -216,11 +216,19 @@ def describe_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> C
 def _describe_presence(gathering: Gathering, l10n: Localizer) -> str:
     if not gathering.present:
         return l10n.words("Nobody has checked in yet")
-    return l10n.count_words(
+    present = l10n.count_words(
         "{count} of {all} voting organisations is present",
         "{count} of {all} voting organisations are present",
         gathering.present,
         all=gathering.eligible,
+    )
+    if not gathering.represented:
+        return present
+    return l10n.count_words(
+        "{present}, and {count} is represented",
+        "{present}, and {count} are represented",
+        gathering.represented,
+        present=present,
     )
 
 

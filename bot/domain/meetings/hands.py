@@ -16,10 +16,17 @@ class Headcount:
     """How many had to be present. It is 0 in a coalition, where each vote has its own quorum."""
     is_late: bool = False
     """Whether it was recorded after the meeting. `present` then counts everybody who attended."""
+    represented: int = 0
+    """How many more had a proxy there."""
+    counts_represented: bool = True
+
+    @property
+    def voters(self) -> int:
+        return self.present + self.represented
 
     @property
     def lacks_quorum(self) -> bool:
-        return self.present < self.quorum
+        return (self.voters if self.counts_represented else self.present) < self.quorum
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,10 +55,17 @@ class HandCount:
     """The headcount that the result is based on, or None if attendance was not taken."""
 
     def to_json(self) -> str:
-        return canonical_json(asdict(self))
+        """Proxies get a key of their own, because a replica of an earlier release refuses new fields."""
+        stored = asdict(self)
+        if self.headcount:
+            proxies = {name: stored["headcount"].pop(name) for name in ("represented", "counts_represented")}
+            stored |= {"proxies": proxies} if self.headcount.represented else {}
+        return canonical_json(stored)
 
     @classmethod
     def from_json(cls, text: str) -> HandCount:
         stored = json.loads(text)
-        headcount = Headcount(**stored["headcount"]) if stored["headcount"] else None
+        headcount = (
+            Headcount(**stored["headcount"], **stored.get("proxies", {})) if stored["headcount"] else None
+        )
         return cls(RaisedHands(**stored["hands"]), Result(stored["result"]), stored["needed"], headcount)

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
+from bot.domain.meetings.proxies import NO_PROXIES, ProxyRule
 from bot.domain.profiles import Quorum, QuorumOf
 from bot.domain.votes.votes import Unit
 
@@ -39,10 +40,18 @@ class Gathering:
     present: int
     eligible: int
     needed: int
+    represented: int = 0
+    """How many more have a proxy there."""
+    counts_represented: bool = True
+
+    @property
+    def counted(self) -> int:
+        """How many count for the quorum."""
+        return self.present + (self.represented if self.counts_represented else 0)
 
     @property
     def missing(self) -> int:
-        return max(0, self.needed - self.present)
+        return max(0, self.needed - self.counted)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +64,7 @@ class MeetingQuorum:
 
     These are organisation ids, because a club stores each person as an organisation.
     """
+    proxies: ProxyRule = NO_PROXIES
 
 
 def count_needed(quorum: Quorum, eligible: int) -> int:

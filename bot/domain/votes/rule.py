@@ -324,3 +324,9 @@ def _read_optional_share(data: dict[str, Any] | None) -> Share | None:
 
 def _read_share(data: dict[str, Any]) -> Share:
     return Share(Fraction(data["of"]), data["at_least"])
+
+
+def takes_proxies(rule: Rule | Profile) -> bool:
+    """Whether this is a club's vote of those present. A ballot with an alternate's rank is then by proxy."""
+    is_for_room = rule.roll is Roll.PRESENT and rule.people and rule.body == Body.PLENARY
+    return is_for_room and rule.kind is not Kind.CONSENSUS

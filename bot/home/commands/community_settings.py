@@ -92,6 +92,7 @@ def show_settings_overview(ctx: Context, title: str) -> Reply:
         ctx.button("Meetings", "set-meetings", form=True),
         ctx.button("Reminders", "set-reminders", form=True),
         ctx.button("Votes", "set-votes", form=True) if cards.has_club_votes(ctx.tx) else None,
+        ctx.button("Proxies", "set-proxies", form=True) if cards.has_club_votes(ctx.tx) else None,
         ctx.button("My settings", "me"),
     )
 
@@ -373,7 +374,7 @@ def _explain_quorum(ctx: Context) -> Text | None:
     )
 
 
-def _require_club_votes(ctx: Context) -> None:
+def require_club_votes(ctx: Context) -> None:
     ctx.authorise(Action.ADMINISTER)
     if not cards.has_club_votes(ctx.tx):
         raise Refusal("This feature is not available in this community.")
@@ -411,7 +412,7 @@ _VOTING_PERIOD_PARAM = Param(
     title="Community-wide votes",
     submit="Preview",
     hidden=True,
-    requires=_require_club_votes,
+    requires=require_club_votes,
     stored=_read_saved,
     form=_build_form,
 )

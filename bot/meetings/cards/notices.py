@@ -15,6 +15,7 @@ from bot.facts.addresses import is_reachable
 from bot.facts.agenda import list_agenda_items, read_background
 from bot.facts.meetings import read_meeting
 from bot.facts.notices import NOTICE_KIND, is_as_notified
+from bot.facts.proxies import allows_proxies
 from bot.facts.votes import read_vote
 from bot.files.cards import render_files
 from bot.meetings.cards.sign_ups import render_registration
@@ -56,6 +57,7 @@ def render_notice(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) 
         describe_when_and_where(tx, meeting, l10n),
         *(line for item in listed for line in _render_business(tx, item, l10n, url)),
         *_render_attachments(introduction, l10n, url),
+        l10n.text("If you cannot come, another member can vote for you.") if allows_proxies(tx) else None,
     )
 
 

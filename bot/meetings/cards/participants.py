@@ -13,6 +13,7 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.facts.meetings import list_unattended
 from bot.facts.participants import Participant, list_participants
 from bot.meetings.cards.attendance import render_attendance, render_registrations
+from bot.meetings.cards.proxies import ENTER_COMMAND, render_proxies
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Element
@@ -81,7 +82,7 @@ def render_participant_names(tx: Transaction, meeting: Meeting, l10n: Localizer)
         )
         for label, rows in _group_participants(tx, meeting).items()
     ]
-    return [l10n.fields(pairs)] if pairs else []
+    return [*([l10n.fields(pairs)] if pairs else []), *render_proxies(tx, meeting, l10n)]
 
 
 def render_apology_and_guest_counts(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
@@ -141,6 +142,7 @@ def build_participant_buttons(meeting: Meeting, l10n: Localizer) -> list[Button]
     return [
         l10n.button("Sign someone up", "enter-sign-up", number, form=True),
         l10n.button("Record apologies", "enter-apology", number, form=True),
+        l10n.button("Enter a proxy", ENTER_COMMAND, "at", number, form=True),
         l10n.button("Add guests", "add-guests", number, form=True),
         l10n.button("Erase guest names", "erase-guests", number, form=True),
         l10n.button("Download list", "web", f"meetings/{number}/participants.xlsx"),

@@ -49,6 +49,7 @@ from bot.meetings.attendance_form import (
 )
 from bot.meetings.cards.attendance import render_roll_call
 from bot.meetings.cards.check_ins import CheckInOverruled
+from bot.meetings.cards.proxies import render_uncounted_proxies
 from bot.meetings.cards.sessions import format_session_name
 from bot.meetings.commands.marking import mark_entries, mark_guests, mark_leavers
 from bot.meetings.leaving import list_sessions_to_leave
@@ -171,6 +172,7 @@ def _take_attendance(
             mark_lines.append(summary)
             notes += mark_notes
     _tell_overruled(ctx, meeting)
+    notes += render_uncounted_proxies(ctx.tx, meeting, ctx.l10n)
     mark_lines += mark_guests(ctx, meeting, ticks.guests, chosen_presence or Presence.IN)
     return mark_lines, notes
 

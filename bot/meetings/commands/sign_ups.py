@@ -32,6 +32,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.facts.meetings import find_own_answer, find_session_number, is_signed_up, list_attendees
 from bot.facts.organisations import has_organisations, list_related_organisations
 from bot.meetings.cards import meetings
+from bot.meetings.cards.proxies import render_own_proxies
 from bot.meetings.cards.sessions import format_session_name
 from bot.meetings.cards.sign_ups import format_decline_label, render_answers
 from bot.meetings.commands.check_out import leave_meeting
@@ -202,12 +203,14 @@ def _show_answer(ctx: Context, meeting: Meeting, organisation: Organisation, att
     own_line, *other_lines = render_answers(ctx.tx, ctx.member, meeting, ctx.l10n)
     sign_off_offer = offer_signing_off(ctx, meeting, organisation) if attendance is Attendance.NO else []
     voter_lines = _render_who_votes(ctx, organisation)
+    proxy_lines = render_own_proxies(ctx.tx, meeting, ctx.member, ctx.l10n)
     reply = ctx.show(
         plain(own_line.spans),
         *other_lines,
         meetings.render_meeting_line(meeting, ctx.l10n),
         *sign_off_offer,
         *voter_lines,
+        *proxy_lines,
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )
     # The sender may have pressed a button in a message that asks them to sign up. The redrawer will edit that

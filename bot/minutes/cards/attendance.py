@@ -19,13 +19,15 @@ from bot.domain.meetings.guests import collect_name_keys
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
 from bot.domain.meetings.places import Party
+from bot.domain.meetings.proxies import Proxy
 from bot.domain.people.organisations import Organisation
 from bot.facts.hall import find_minuted_presences
 from bot.facts.meeting_quorum import find_quorum_rule
 from bot.facts.participants import list_participants
 from bot.facts.places import find_person_presences, read_parties
+from bot.facts.proxies import list_minuted_proxies
 from bot.facts.voting_rights import list_recent_losses
-from bot.minutes.cards.persons import build_members_only_span, join_current_names
+from bot.minutes.cards.persons import build_members_only_span, fill_in_spans, join_current_names
 from bot.phrases import Cell, Localizer, minutes_noop
 from bot.ports import Transaction
 from bot.views import Element, Person, Spans, Strong, Table, Text, join_list, plain
@@ -155,6 +157,8 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     rows += [
         (l10n.minutes.words("Guests"), "", (Person("", guest_id=guest_id),)) for guest_id in sorted(guest_ids)
     ]
+    proxies = list_minuted_proxies(tx, meeting.id) if quorum_rule and quorum_rule.proxies.per_holder else ()
+    rows += [(l10n.minutes.words("Proxies"), "", _describe_proxy(proxy, l10n)) for proxy in proxies]
     loss_label = l10n.minutes.words("Lost their vote in the last 60 days without agreeing")
     losses = list_recent_losses(tx, meeting.ends_at) if non_voter_ids else ()
     rows += [
@@ -174,6 +178,18 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
         l10n.minutes.text("Nobody was marked as present. This is how organisations had signed up."),
         table,
     ]
+
+
+def _describe_proxy(proxy: Proxy, l10n: Localizer) -> Spans:
+    giver, holder = map(build_members_only_span, (proxy.giver_id, proxy.holder_id))
+    if proxy.secretary_id is None:
+        return l10n.minutes.say("{holder} for {giver}", holder=holder, giver=giver)
+    return l10n.minutes.say(
+        "{holder} for {giver} (entered by {secretary})",
+        holder=holder,
+        giver=giver,
+        secretary=build_members_only_span(proxy.secretary_id),
+    )
 
 
 def _list_organisations(
@@ -224,6 +240,10 @@ def render_participants(tx: Transaction, table: Table, edition: Edition, l10n: L
 def _describe_participant(tx: Transaction, row: Sequence[Spans], edition: Edition) -> Spans:
     """Returns the text for one row of the stored table, or nothing if this edition can name nobody in it."""
     _, organisation, people = row
+    if any(
+        isinstance(span, str) and span.strip() for span in people
+    ):  # a proxy, with words between the names
+        return fill_in_spans(tx, people) if edition is Edition.MEMBERS else ()
     names = join_current_names(tx, people) if edition is Edition.MEMBERS else ()
     if not plain(organisation):
         # Only in an apology does a `Person` have a name, which is that of their organisation.

@@ -120,6 +120,12 @@ def describe_number_present(tx: Transaction, headcount: Headcount, l10n: Localiz
     there for this decision.
     """
     count = headcount.present
+    if headcount.represented:
+        return l10n.say(
+            "Members present: {present}. Represented by proxy: {represented}.",
+            present=count,
+            represented=headcount.represented,
+        )
     if tx.community.is_club and headcount.is_late:
         return l10n.count(
             "{count} member attended the meeting.", "{count} members attended the meeting.", count

@@ -96,10 +96,13 @@ def fill_in_names(tx: Transaction, elements: Iterable[Element]) -> tuple[Element
     return tuple(_transform_spans(element, partial(_fill_in_name, tx)) for element in elements)
 
 
+def fill_in_spans(tx: Transaction, spans: Spans) -> Spans:
+    return tuple(new for span in spans for new in _fill_in_name(tx, span))
+
+
 def join_current_names(tx: Transaction, people: Spans) -> Spans:
     """Returns people's current names with commas between them. People without a name are left out."""
-    named = (new for person in people for new in _fill_in_name(tx, person))
-    return join_list((span,) for span in named if isinstance(span, Person))
+    return join_list((span,) for span in fill_in_spans(tx, people) if isinstance(span, Person))
 
 
 def _fill_in_name(tx: Transaction, span: Span) -> Spans:

@@ -3,12 +3,14 @@
 Only a club, a community whose members are people, has a quorum for the meeting itself.
 """
 
+from collections.abc import Iterator
+
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import MAJORITY, Kind
-from bot.domain.votes.quorum import count_needed
+from bot.domain.votes.quorum import Gathering, count_needed
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result, Vote
-from bot.facts.meeting_quorum import SessionCount, count_quorum
+from bot.facts.meeting_quorum import QuorumCount, SessionCount, count_quorum
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, join_sentences
@@ -21,21 +23,39 @@ def describe_meeting_quorum(tx: Transaction, meeting: Meeting, l10n: Localizer) 
     if quorum is None:
         return ()
     if not quorum.needed:
-        return l10n.minutes.say("No quorum needed.")
+        return join_sentences(l10n.minutes.say("No quorum needed."), *_describe_proxies(quorum, l10n))
     sentences = [
         l10n.minutes.say("Quorum: {needed} of {all} members.", needed=quorum.needed, all=quorum.eligible)
     ]
     for number, session in enumerate(quorum.sessions, 1):
-        sentence = _describe_session(session, quorum.needed, l10n)
+        sentence = _describe_session(session, l10n)
         if len(quorum.sessions) > 1:
             sentence = l10n.minutes.say(
                 "{label}: {text}", label=l10n.minutes.words("Session {number}", number=number), text=sentence
             )
         sentences.append(sentence)
-    return join_sentences(*sentences)
+    return join_sentences(*sentences, *_describe_proxies(quorum, l10n))
 
 
-def _describe_session(session: SessionCount | None, needed: int, l10n: Localizer) -> Spans:
+def _describe_proxies(quorum: QuorumCount, l10n: Localizer) -> Iterator[Spans]:
+    """Yields “15 present, 4 represented” where the sentences about the quorum do not say that."""
+    for gathering in (session.present for session in quorum.sessions if session):
+        if gathering.represented and not quorum.needed:
+            yield (_format_represented(gathering, l10n), ".")
+        elif gathering.represented and not gathering.counts_represented:
+            yield l10n.minutes.say("Proxies do not count towards the quorum.")
+            return
+
+
+def _format_represented(gathering: Gathering, l10n: Localizer) -> str:
+    return l10n.minutes.words(
+        "{present} present, {represented} represented",
+        present=gathering.present,
+        represented=gathering.represented,
+    )
+
+
+def _describe_session(session: SessionCount | None, l10n: Localizer) -> Spans:
     """Describes whether a session met the quorum, and whether it lost it because people left early.
 
     `present` counts everybody who came, `peak` the most who were there at the same time, and `remaining`
@@ -43,18 +63,24 @@ def _describe_session(session: SessionCount | None, needed: int, l10n: Localizer
     """
     if session is None:
         return l10n.minutes.say("Attendance was not taken.")
-    if session.present < needed:
+    if session.present.missing and session.peak.missing:
+        if session.present.represented:
+            return l10n.minutes.say(
+                "It was not met, with {numbers}.", numbers=_format_represented(session.present, l10n)
+            )
         return l10n.minutes.count(
-            "It was not met, with {count} present.", "It was not met, with {count} present.", session.present
+            "It was not met, with {count} present.",
+            "It was not met, with {count} present.",
+            session.present.present,
         )
     sentences = []
-    if session.peak >= needed:
+    if not session.peak.missing:
         sentences.append(_describe_quorum_met(session, l10n))
-    if session.remaining < needed:
+    if session.remaining.missing:
         lost = l10n.minutes.count(
             "After some had left early, only {count} was present.",
             "After some had left early, only {count} were present.",
-            session.remaining,
+            session.remaining.present,
         )
         sentences.append(lost)
     return join_sentences(*sentences)
@@ -65,14 +91,18 @@ def _describe_quorum_met(session: SessionCount, l10n: Localizer) -> Spans:
 
     That number is below the total if some left before others came.
     """
-    if session.peak < session.present:
+    if session.peak.represented:
+        return l10n.minutes.say(
+            "It was met, with {numbers}.", numbers=_format_represented(session.peak, l10n)
+        )
+    if session.peak.present < session.present.present:
         return l10n.minutes.count(
             "It was met, with {count} present at the same time.",
             "It was met, with {count} present at the same time.",
-            session.peak,
+            session.peak.present,
         )
     return l10n.minutes.count(
-        "It was met, with {count} present.", "It was met, with {count} present.", session.peak
+        "It was met, with {count} present.", "It was met, with {count} present.", session.peak.present
     )
 
 

@@ -10,6 +10,7 @@ from datetime import date, timedelta
 
 from bot.domain.community import CalendarRule, Community, Setting, choose_name
 from bot.domain.meetings.meeting_days import read_meeting_days
+from bot.domain.meetings.proxies import ProxyRule
 from bot.domain.profiles import Roll
 from bot.domain.rhythms import LAST_IN_MONTH, WEEKS_BY_RHYTHM
 from bot.domain.settings import collect_periods, reminds_on_day_before
@@ -33,6 +34,8 @@ SETTING_LABELS = {
     Setting.DAY_BEFORE: gettext_noop("Reminder the day before"),
     Setting.QUORUM: gettext_noop("Quorum"),
     Setting.OPEN_FOR: gettext_noop("Voting period (days)"),
+    Setting.PROXIES: gettext_noop("Proxies that one member may hold"),
+    Setting.PROXIES_IN_QUORUM: gettext_noop("Proxies count towards the quorum"),
 }
 _NTH_WEEKDAY_TEXTS = {
     1: gettext_noop("on the first {weekday}"),
@@ -141,6 +144,21 @@ def describe_voting_rules(tx: Transaction, l10n: Localizer) -> Spans:
     )
 
 
+def describe_proxy_rule(rule: ProxyRule, l10n: Localizer) -> Spans:
+    if not rule.per_holder:
+        return l10n.say("Members cannot vote for each other.")
+    return join_sentences(
+        l10n.count(
+            "At a meeting, a member can vote for {count} other member.",
+            "At a meeting, a member can vote for up to {count} other members.",
+            rule.per_holder,
+        ),
+        l10n.say("Proxies count towards the quorum.")
+        if rule.counts_for_quorum
+        else l10n.say("Proxies do not count towards the quorum."),
+    )
+
+
 def has_club_votes(tx: Transaction) -> bool:
     """Whether this is a community of people (a club) whose plenary holds votes."""
     return tx.community.is_club and bool(tx.community.plenary_profiles)
@@ -153,4 +171,5 @@ def render_overview(tx: Transaction, l10n: Localizer) -> list[Text]:
     }
     if has_club_votes(tx):
         lines[l10n.words("Votes")] = describe_voting_rules(tx, l10n)
+        lines[l10n.words("Proxies")] = describe_proxy_rule(tx.community.proxies, l10n)
     return [l10n.paragraph(Strong(label), l10n.words(": "), *value) for label, value in lines.items()]

@@ -228,7 +228,7 @@ def _build_inputs(
     vote: Vote, unit: Unit, current_choice: str, l10n: Localizer, *, is_single_vote: bool
 ) -> list[views.Input]:
     """Builds the input for one vote's choice, and one for a reason where the vote needs or allows it."""
-    inputs = [_build_choice_input(vote, unit, current_choice, l10n, is_single_vote=is_single_vote)]
+    inputs = [build_choice_input(vote, unit, current_choice, l10n, is_single_vote=is_single_vote)]
     reason_field = f"{REASON_FIELD}{vote.id}"
     if vote.rule.threshold.veto:
         inputs.append(views.Line(reason_field, l10n.words("Reason"), hint=_explain_veto(l10n), optional=True))
@@ -237,7 +237,7 @@ def _build_inputs(
     return inputs
 
 
-def _build_choice_input(
+def build_choice_input(
     vote: Vote, unit: Unit, current_choice: str, l10n: Localizer, *, is_single_vote: bool
 ) -> views.Input:
     """Builds the input to choose one option, to choose any number of them, or to rank them."""

@@ -34,6 +34,9 @@ _LEFT_OUT_WORDINGS = {
     history.StepKind.LOST_VOTE: gettext_noop(
         "Lost their vote in the last 60 days without agreeing: {names}."
     ),
+    history.StepKind.PROXY_NOT_COUNTED: gettext_noop(
+        "Not represented, because the secretariat has entered too many proxies: {names}."
+    ),
 }
 
 _STEP_LABELS = {
@@ -45,6 +48,8 @@ _STEP_LABELS = {
         "left off the voter list (marked as absent after checking in)"
     ),
     history.StepKind.LOST_VOTE: gettext_noop("left off the voter list (vote removed in the last 60 days)"),
+    history.StepKind.REPRESENTED: gettext_noop("proxy held for {unit}"),
+    history.StepKind.PROXY_NOT_COUNTED: gettext_noop("proxy not counted (too many entered proxies)"),
     history.StepKind.RECUSED: gettext_noop("{unit} recused (conflict of interest)"),
     history.StepKind.MERGED: gettext_noop("{unit} removed from the voter list (duplicate profile)"),
     history.StepKind.INHERITED: gettext_noop("voting rights of {unit} moved to the merged profile"),

@@ -15,9 +15,10 @@ from bot.domain.votes.votes import Ballot, Unit, Vote
 from bot.facts import votes as facts
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Card, Element, Spans, Strong, Style, Text, join_sentences
+from bot.views import Actions, Card, Element, Spans, Strong, Style, Text, join_sentences
 from bot.votes.cards import receipts
 from bot.votes.cards.ballots import build_ballot_buttons, name_choice, render_option_line, render_seat_count
+from bot.votes.cards.proxies import build_proxy_buttons, describe_representation
 from bot.votes.cards.questions import (
     build_details_button,
     describe_change_deadline,
@@ -38,7 +39,9 @@ def render_own_ballot(
     ballot = facts.find_own_ballot(tx, vote, unit, rank)
     other_voter = _find_other_voter(tx, vote, ballot, reader) if ballot else None
     if ballot is None or other_voter is None:
-        return render_ballot(tx, vote, unit, rank, ballot, l10n)
+        proxy_buttons = tuple(build_proxy_buttons(tx, vote, reader.id, l10n))
+        own_ballot = render_ballot(tx, vote, unit, rank, ballot, l10n)
+        return (*own_ballot, Actions(proxy_buttons)) if proxy_buttons else own_ballot
     elements = [
         l10n.paragraph(*describe_voting_for(vote.rule, unit, l10n)),
         _render_other_voters_ballot(vote, ballot, other_voter, l10n),
@@ -90,7 +93,8 @@ def render_ballot(
     """Says for whom the reader votes, and shows the `ballot` that the caller has read, with its receipt."""
     elements: list[Element] = [l10n.paragraph(*describe_voting_for(vote.rule, unit, l10n))]
     if ballot is None:
-        elements.append(l10n.text("You have not voted yet."))
+        state = describe_representation(tx, vote, unit, l10n) or l10n.say("You have not voted yet.")
+        elements.append(l10n.paragraph(*state))
     elif ballot.is_recorded and vote.rule.entered_in_room:
         elements.append(l10n.paragraph(*describe_entered_ballot(vote, ballot, l10n)))
     elif vote.rule.secrecy is Secrecy.OPEN:
@@ -137,7 +141,9 @@ def render_own_view(
     else:
         state = describe_not_voted(tx, vote, unit, l10n)
         change_deadline = ()
-    return render_vote_request(tx, vote, join_sentences(state, change_deadline), l10n, url)
+    card = render_vote_request(tx, vote, join_sentences(state, change_deadline), l10n, url)
+    proxy_buttons = build_proxy_buttons(tx, vote, reader.id, l10n)
+    return l10n.card(card.title, *card.body, *proxy_buttons) if proxy_buttons else card
 
 
 def render_vote_request(tx: Transaction, vote: Vote, status: Spans, l10n: Localizer, url: str) -> Card:
@@ -155,6 +161,8 @@ def render_vote_request(tx: Transaction, vote: Vote, status: Spans, l10n: Locali
 
 def describe_not_voted(tx: Transaction, vote: Vote, unit: Unit, l10n: Localizer) -> Spans:
     end = describe_deadline(tx, vote, l10n)
+    if representation := describe_representation(tx, vote, unit, l10n):
+        return representation
     if vote.rule.personal:
         return l10n.say("You have not voted yet. Voting is open until {at}.", at=end)
     return l10n.say(
@@ -166,6 +174,8 @@ def describe_cast_ballot(
     tx: Transaction, vote: Vote, unit: Unit, ballot: Ballot, reader: Member, l10n: Localizer
 ) -> Spans:
     """Describes a ballot, as in “You voted Yes on behalf of Blue River.” A secret choice is left out."""
+    if ballot.rank is Rank.ALTERNATE and (by_proxy := describe_representation(tx, vote, unit, l10n)):
+        return by_proxy
     is_own = ballot.member_id == reader.id
     organisation = Strong(unit.name)
     if vote.rule.secrecy is not Secrecy.OPEN:

@@ -15,6 +15,7 @@ from bot.domain.counting.random_draw import hash_commitment
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import BallotForm, Secrecy
 from bot.domain.votes.history import awaits_random_draw
+from bot.domain.votes.rule import takes_proxies
 from bot.domain.votes.votes import Ballot, Unit, Vote
 from bot.facts import vote_figures
 from bot.phrases import Cell, Localizer
@@ -95,11 +96,11 @@ def _name_ballot(vote: Vote, ballot: Ballot | None, l10n: Localizer, *, is_recus
     label = name_choice(vote.rule, ballot.choice, l10n)
     if ballot.is_recorded:
         return l10n.words("{choice} (recorded by the secretariat)", choice=label)
-    return (
-        label
-        if ballot.rank is Rank.DELEGATE
-        else l10n.words("{choice} (cast by the alternate)", choice=label)
-    )
+    if ballot.rank is Rank.DELEGATE:
+        return label
+    if takes_proxies(vote.rule):
+        return l10n.words("{choice} (by proxy)", choice=label)
+    return l10n.words("{choice} (cast by the alternate)", choice=label)
 
 
 def _render_discussion(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:

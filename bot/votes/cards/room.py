@@ -38,7 +38,7 @@ class VoteAwaitsQuorum(OfficerRequest, ExpiringVoteNotice):
             l10n.paragraph(name_question(vote.rule, l10n)),
             l10n.text(
                 "Too few members are marked as present ({here} of the {needed} needed).",
-                here=attendance.present,
+                here=attendance.counted,
                 needed=attendance.needed,
             ),
             promise if is_waiting_for_room(tx, vote) else None,

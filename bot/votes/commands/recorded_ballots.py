@@ -28,6 +28,7 @@ from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.receipts import create_nonce
+from bot.domain.votes.rule import takes_proxies
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import NO_VOTER_ID, Ballot, Unit, Vote, VoteState
 from bot.facts.votes import find_counting_ballot, find_voting_unit, lock_vote, map_organisation_units
@@ -131,8 +132,16 @@ def ballot(ctx: Context) -> Reply:
     if not (vote.rule.entered_in_room or ctx.text("letter").strip()):
         return Reply(open_form(ctx, ctx.raw_values))
     unit = _find_unit(ctx, vote)
-    has_own_ballot = any(not earlier.is_recorded for earlier in ctx.tx.ballots.of_unit(vote.id, unit.id))
-    if has_own_ballot:
+    own_ranks = [
+        earlier.rank for earlier in ctx.tx.ballots.of_unit(vote.id, unit.id) if not earlier.is_recorded
+    ]
+    if own_ranks == [Rank.ALTERNATE] and takes_proxies(vote.rule):
+        raise Refusal(
+            "A proxy has already voted for {person}.",
+            person=unit.name,
+            remedy="Only their own vote can replace that one.",
+        )
+    if own_ranks:
         raise Refusal(
             "{organisation} has already submitted its own vote. That is the vote that counts.",
             organisation=unit.name,

@@ -1,0 +1,167 @@
+"""Renders a meeting's proxies, and the messages to their givers and holders (RULES §3)."""
+
+from bot.domain.expecting import expect
+from bot.domain.meetings.meeting_progress import can_be_edited, is_under_way
+from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.meetings.proxies import Proxy
+from bot.domain.people.people import Member
+from bot.facts import proxies as facts
+from bot.facts.meetings import read_meeting
+from bot.notifications.notification import Notification, RenderContext
+from bot.phrases import Localizer, gettext_noop
+from bot.ports import Transaction
+from bot.views import Button, Card, Element, Style, Text
+
+GIVE_COMMAND = "proxy"
+ENTER_COMMAND = "enter-proxy"
+CONFIRM_COMMAND = "confirm-proxy"
+END_COMMAND = "end-proxy"
+
+
+def describe_proxy(tx: Transaction, proxy: Proxy, l10n: Localizer) -> str:
+    names = {"giver": tx.people.member(proxy.giver_id).name, "holder": tx.people.member(proxy.holder_id).name}
+    if proxy.secretary_id is None:
+        return l10n.words("{holder} for {giver}", **names)
+    secretary = tx.people.member(proxy.secretary_id).name
+    if proxy.is_entered:
+        return l10n.words("{holder} for {giver} (entered by {secretary})", secretary=secretary, **names)
+    return l10n.words(
+        "{holder} for {giver} (entered by {secretary}, confirmed)", secretary=secretary, **names
+    )
+
+
+def render_proxies(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
+    """Lists all proxies of a meeting, or returns nothing if it has none."""
+    is_void = can_be_edited(meeting, tx.now) and not facts.allows_proxies(tx)
+    proxies = [] if is_void else facts.list_minuted_proxies(tx, meeting.id)
+    if not proxies:
+        return []
+    entries = (
+        l10n.words("{proxy}, since ended", proxy=describe_proxy(tx, proxy, l10n))
+        if proxy.ended_at
+        else describe_proxy(tx, proxy, l10n)
+        for proxy in proxies
+    )
+    label = f"{l10n.words('Proxies')} ({len(proxies)})"
+    return [l10n.fields([(label, " · ".join(entries))]), *render_uncounted_proxies(tx, meeting, l10n)]
+
+
+def render_uncounted_proxies(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Text]:
+    """Names the givers whose entered proxy would not count in a vote that opened now."""
+    if not (facts.allows_proxies(tx) and is_under_way(meeting, tx.now)):
+        return []
+    # More proxies can apply in a secret vote, so more can be beyond the limit.
+    beyond_limit = facts.find_representation(tx, meeting, is_secret=True).beyond_limit
+    if not beyond_limit:
+        return []
+    return [
+        l10n.text(
+            "The entered proxies of these members do not count at the moment: {names}. "
+            "Entered proxies and the secretary’s own ballot must be fewer than half of those present. "
+            "A proxy counts once its giver confirms it.",
+            Style.NOTICE,
+            names=", ".join(tx.people.member(proxy.giver_id).name for proxy in beyond_limit),
+        )
+    ]
+
+
+def render_own_proxies(
+    tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer
+) -> list[Element | Button]:
+    """Says what proxies a member has given or holds. Somebody who cannot come is offered to give one."""
+    if not (facts.allows_proxies(tx) and can_be_edited(meeting, tx.now)):
+        return []
+    has_declined = tx.sign_ups.answers(meeting.id).get(member.id) is Attendance.NO
+    parts: list[Element | Button] = []
+    if given := facts.find_given_proxy(tx, meeting.id, member.id):
+        holder = tx.people.member(given.holder_id).name
+        parts += (
+            l10n.text("{person} can vote for you if you are not there.", person=holder),
+            *_list_giver_buttons(given, l10n),
+        )
+    elif has_declined and member.id in facts.list_voter_ids(tx):
+        parts += (
+            l10n.text(
+                "Another member can vote for you at this meeting. All members will see whom you have chosen."
+            ),
+            l10n.button(
+                "Choose a proxy", GIVE_COMMAND, "at", str(meeting.id), style=Style.PRIMARY, form=True
+            ),
+        )
+    for proxy in facts.list_held_proxies(tx, meeting.id, member.id):
+        giver = tx.people.member(proxy.giver_id).name
+        parts += (
+            l10n.text(
+                "You hold the proxy of {person}. It applies only if you are present.",
+                Style.NOTICE if has_declined else Style.NORMAL,
+                person=giver,
+            ),
+            Button(l10n.words("Decline for {person}", person=giver), END_COMMAND, (str(proxy.id),)),
+        )
+    return parts
+
+
+def _list_giver_buttons(proxy: Proxy, l10n: Localizer) -> list[Button]:
+    revoke = l10n.button("Revoke", END_COMMAND, str(proxy.id))
+    return [l10n.button("Confirm", CONFIRM_COMMAND, str(proxy.id)), revoke] if proxy.is_entered else [revoke]
+
+
+class ProxyGiven(Notification):
+    """Tells the holder of a new proxy. If a secretary has entered it, the giver is told too."""
+
+    name = "proxy-given"
+    topic = gettext_noop("Proxies")
+
+    proxy_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx = ctx.tx
+        l10n = ctx.l10n
+        proxy = expect(tx.proxies.get(self.proxy_id))
+        meeting = read_meeting(tx, proxy.meeting_id)
+        if proxy.ended_at or not can_be_edited(meeting, tx.now):
+            return None
+        source = None
+        if proxy.secretary_id:
+            secretary = tx.people.member(proxy.secretary_id).name
+            source = l10n.text("{person} has entered this proxy from a signed form.", person=secretary)
+        if ctx.reader.id == proxy.giver_id:
+            holder = tx.people.member(proxy.holder_id).name
+            title = l10n.words("{person} can vote for you at {meeting}", person=holder, meeting=meeting)
+            return l10n.card(title, source, *_list_giver_buttons(proxy, l10n))
+        giver = tx.people.member(proxy.giver_id).name
+        return l10n.card(
+            l10n.words("You can vote for {person} at {meeting}", person=giver, meeting=meeting),
+            source,
+            l10n.text("Check in at the meeting. After each of your own votes, you can then vote for them."),
+            Button(l10n.words("Revoke") if source else l10n.words("Decline"), END_COMMAND, (str(proxy.id),)),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card:
+        return _render_ended(ctx.tx, expect(ctx.tx.proxies.get(self.proxy_id)), ctx.l10n)
+
+
+class ProxyEnded(Notification):
+    """Tells the giver or the holder that somebody else has ended their proxy."""
+
+    name = "proxy-ended"
+    topic = ProxyGiven.topic
+
+    proxy_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx = ctx.tx
+        proxy = expect(tx.proxies.get(self.proxy_id))
+        meeting = read_meeting(tx, proxy.meeting_id)
+        if not can_be_edited(meeting, tx.now):
+            return None
+        card = _render_ended(tx, proxy, ctx.l10n)
+        if ctx.reader.id != proxy.giver_id or facts.find_given_proxy(tx, meeting.id, proxy.giver_id):
+            return card
+        choose = ctx.l10n.button("Choose a proxy", GIVE_COMMAND, "at", str(meeting.id), form=True)
+        return ctx.l10n.card(card.title, *card.body, choose)
+
+
+def _render_ended(tx: Transaction, proxy: Proxy, l10n: Localizer) -> Card:
+    title = l10n.words("A proxy for {meeting} has ended", meeting=read_meeting(tx, proxy.meeting_id))
+    return l10n.card(title, l10n.paragraph(describe_proxy(tx, proxy, l10n)))
