@@ -11,6 +11,7 @@ from starlette.routing import Route
 
 from adapters.text.times import format_relative_time
 from adapters.web.parts.hall import (
+    HOUR,
     build_hall,
     build_topic,
     describe_attendance,
@@ -19,15 +20,21 @@ from adapters.web.parts.hall import (
 )
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
+from bot.domain.counting.motion import ABSTAIN, NO, YES
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.markdown_writing import escape_plain_text
+from bot.domain.meetings.agenda import Item
+from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.time_spent import has_night_passed
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import Result, Vote
+from bot.facts.decisions import list_decisions
 from bot.facts.hall import is_show_of_hands
 from bot.facts.vote_figures import find_shown_figures
 from bot.facts.votes import read_vote
+from bot.minutes.cards.decisions import build_decision_badge
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards.questions import describe_question
@@ -70,6 +77,9 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         and has_night_passed(expect(open_vote.opened_at), tx.now, tx.sessions.of_meeting(number))
     ):
         panel = open_vote = None
+    decision = _find_latest_decision(tx, meeting, item, open_vote, counted_vote) if hall else None
+    if decision:
+        panel = open_vote = counted_vote = None
     path = f"/votes/{panel['number']}" if panel else f"/meetings/{meeting.id}"
     url = visit.url + path
     is_coming = meeting.starts_at > tx.now and meeting.dropped_at is None
@@ -77,6 +87,7 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     topic = build_topic(tx, meeting, item, visit) if item else None
     # An open vote takes the place of the latest result.
     main_result = None if panel else counted_vote
+    result = _build_result(tx, main_result, visit) if main_result else None
     other_results = [other for other in list_recent_results(tx, meeting) if other != main_result]
     return {
         "number": meeting.id,
@@ -85,7 +96,8 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "hall": hall,
         "panel": panel,
         # The screen says welcome until an item begins, a result is in, or a show of hands opens.
-        "is_welcome": hall and not (item or counted_vote or (open_vote and is_show_of_hands(tx, open_vote))),
+        "is_welcome": hall
+        and not (item or counted_vote or decision or (open_vote and is_show_of_hands(tx, open_vote))),
         "room": describe_attendance(tx, meeting, visit.l10n) if hall else None,
         "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
         "left": describe_time_left(tx, item, visit) if item else "",
@@ -95,11 +107,52 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
             if topic
             else ""
         ),
-        "result": _build_result(tx, main_result, visit) if main_result else None,
+        "result": result or (_build_decision(decision, visit) if decision else None),
         "earlier": [_build_result(tx, other, visit) for other in other_results[:MAX_EARLIER_RESULTS]],
         "has_ended": hall is None and meeting.dropped_at is None and not is_coming,
         "address": url.partition("://")[2],  # without "https://"
         "code": render_qr_code(url),
+    }
+
+
+def _find_latest_decision(
+    tx: Transaction, meeting: Meeting, item: Item | None, open_vote: Vote | None, counted_vote: Vote | None
+) -> Entry | None:
+    """Returns the item's decision that was recorded last, unless a vote has opened or ended since.
+
+    An open vote gives way only to counted hands.
+    """
+    decisions = (d for d in list_decisions(tx, meeting) if d.item_id == (item.id if item else None))
+    latest = max(decisions, key=lambda decision: (decision.at, decision.id), default=None)
+    if latest is None or latest.at <= tx.now - HOUR or (counted_vote and counted_vote.ended_at > latest.at):
+        return None
+    if open_vote and (latest.count is None or expect(open_vote.opened_at) >= latest.at):
+        return None
+    return latest
+
+
+def _build_decision(decision: Entry, visit: Visit) -> Content:
+    """Describes a decision without ballots like a result. Counted hands are its bars."""
+    outcome, tone = build_decision_badge(decision, visit.l10n)
+    hands = decision.count.hands if decision.count else None
+    counts = {YES: hands.yes, NO: hands.no, ABSTAIN: hands.abstain} if hands else {}
+    highest_count = max(1, max(counts.values(), default=0))
+    return {
+        "question": (decision.text,),
+        "outcome": outcome,
+        "tone": _RESULT_TONES.get(decision.result, tone) if decision.result else tone,
+        "winners": (),
+        "caption": "",
+        "bars": [
+            (
+                visit.l10n.name("choice", key).capitalize(),
+                count,
+                100 * count // highest_count,
+                _BAR_STYLES.get(key, "bar"),
+            )
+            for key, count in counts.items()
+        ],
+        "turnout": visit.l10n.words("Show of hands") if hands else "",
     }
 
 
