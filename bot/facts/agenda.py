@@ -291,3 +291,10 @@ def can_edit_background(tx: Transaction, actor: Actor, item: Item) -> bool:
         has_opened = read_vote(tx, subject_id).state not in UNOPENED_STATES
         return not has_opened and (is_own or is_allowed(actor, Action.OPEN_PLENARY_VOTE))
     return can_manage_item(tx, actor, item) or (is_own and tx.agenda.get_freeze(item.meeting_id) is None)
+
+
+def is_declined(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote's own item was declined, or removed from the agenda."""
+    items = tx.agenda.of_meeting(vote.meeting_id) if vote.meeting_id is not None else ()
+    source = Source(SourceKind.VOTE, vote.id)
+    return any(item.source == source and item.state is ItemState.DROPPED for item in items)

@@ -13,7 +13,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.organisations import Organisation
 from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.agenda import list_agenda_items, was_on_agenda
+from bot.facts.agenda import is_declined, list_agenda_items, was_on_agenda
 from bot.facts.groups import list_reporting_groups, list_vacant_roles
 from bot.facts.meetings import list_unregistered
 from bot.facts.reports import list_groups_without_report
@@ -65,7 +65,7 @@ def find_meeting_gaps(tx: Transaction, meeting: Meeting) -> MeetingGaps:
         motions=[
             vote
             for vote in tx.votes.of_meeting(meeting.id)
-            if vote.state is VoteState.DRAFT and was_on_agenda(tx, vote)
+            if vote.state is VoteState.DRAFT and was_on_agenda(tx, vote) and not is_declined(tx, vote)
         ],
         mandates=[g for g in groups if g.id in mandates and _ends_before(tx, mandates[g.id], meeting)],
     )

@@ -7,12 +7,10 @@ the vote opens, somebody has to choose whether the vote switches to it.
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
-from bot.domain.meetings.agenda import ItemState
 from bot.domain.meetings.meeting_progress import can_be_edited
 from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
-from bot.facts.agenda import was_on_agenda
-from bot.facts.routine import find_vote_item
+from bot.facts.agenda import is_declined, was_on_agenda
 from bot.ports import Transaction
 
 
@@ -48,9 +46,7 @@ def is_expected_to_open(tx: Transaction, vote: Vote) -> bool:
     """
     if vote.state is not VoteState.DRAFT or vote.meeting_id is None:
         return vote.state in UNOPENED_STATES
-    item = find_vote_item(tx.agenda.of_meeting(vote.meeting_id), vote)
-    is_dropped = item is not None and item.state is ItemState.DROPPED
-    return not is_dropped and can_be_edited(expect(tx.meetings.get(vote.meeting_id)), tx.now)
+    return not is_declined(tx, vote) and can_be_edited(expect(tx.meetings.get(vote.meeting_id)), tx.now)
 
 
 def needs_version_choice(tx: Transaction, vote: Vote) -> bool:

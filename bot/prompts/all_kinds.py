@@ -48,6 +48,7 @@ from bot.meetings.announcements import (
 from bot.meetings.briefing import BriefingCopy, LateBriefing, ScheduledBriefing
 from bot.meetings.calendar_invitations import CalendarInvitation
 from bot.meetings.cards.check_ins import CheckInAsked, CheckInOverruled
+from bot.meetings.cards.declined_items import ItemDeclined
 from bot.meetings.cards.missing import MissingItemsReminder
 from bot.meetings.cards.notices import MeetingNotice, NoticeSent
 from bot.meetings.cards.proxies import ProxyEnded, ProxyGiven
@@ -214,6 +215,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     LateBriefing,
     MandateAdopted,
     MeetingCancelled,
+    ItemDeclined,
     MeetingChanged,
     MeetingLinkChanged,
     MeetingMoved,

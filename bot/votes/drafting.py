@@ -30,7 +30,7 @@ from bot.domain.refusal import blame_parameter
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, is_open_long_enough
-from bot.facts.agenda import resolve_item_state, was_on_agenda
+from bot.facts.agenda import is_declined, resolve_item_state, was_on_agenda
 from bot.facts.automatic_items import add_automatic_items
 from bot.facts.channel_people import find_channel_with_people_to_add
 from bot.facts.hall import find_voting_meeting
@@ -351,6 +351,8 @@ def skip_draft_confirmation(ctx: Context) -> None:
 
 
 def format_draft_title(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
+    if is_declined(tx, vote):
+        return l10n.words("Draft {number} (declined for the agenda)", number=vote.id)
     if was_on_agenda(tx, vote):
         item = find_vote_item(tx.agenda.of_meeting(expect(vote.meeting_id)), vote)
         if resolve_item_state(tx, expect(item)).is_pending:

@@ -1,4 +1,4 @@
-"""Warns a member who is about to open a vote before its agenda item.
+"""Warns a member who is about to open a vote before its agenda item, or one that was declined.
 
 The roll, the list of those who may vote, is fixed when a vote opens. Opening early can therefore exclude
 members who arrive or sign up later.
@@ -7,9 +7,13 @@ members who arrive or sign up later.
 from dataclasses import replace
 
 from bot.commands.context import Context
+from bot.domain.expecting import expect
+from bot.domain.meetings.agenda import ItemState
 from bot.domain.profiles import Body, Profile, Roll
 from bot.domain.votes.votes import Vote
+from bot.facts.agenda import is_declined
 from bot.facts.item_votes import is_before_item, is_for_those_present
+from bot.facts.routine import find_vote_item
 from bot.ports import Transaction
 from bot.views import Style
 from bot.votes.cards.questions import quote_question
@@ -49,3 +53,17 @@ def _leaves_out_members(tx: Transaction, draft: Vote, profile: Profile) -> bool:
         return False
     full_roll = build_roll(tx, draft, replace(profile, roll=Roll.EVERYBODY))
     return len(build_roll(tx, draft, profile)) < len(full_roll)
+
+
+def confirm_declined_vote(ctx: Context, draft: Vote) -> None:
+    """Asks before a declined vote opens after all, and puts it back on the agenda."""
+    if not is_declined(ctx.tx, draft):
+        return
+    ctx.confirm(
+        ctx.l10n.words("Open vote {number} although it was declined?", number=draft.id),
+        quote_question(draft, ctx.l10n),
+        ctx.l10n.text("It will be added to the agenda again.", Style.NOTICE),
+        yes=ctx.l10n.words("Open voting"),
+    )
+    item = expect(find_vote_item(ctx.tx.agenda.of_meeting(expect(draft.meeting_id)), draft))
+    ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED)

@@ -17,7 +17,8 @@ from bot.commands.context import Context
 from bot.commands.params import build_translated_options
 from bot.commands.redirects import OneOf, Redirect
 from bot.commands.registry import Router
-from bot.domain.keys import Key
+from bot.domain.expecting import expect
+from bot.domain.keys import Key, join_key
 from bot.domain.meetings import agenda as rules
 from bot.domain.meetings import meeting_progress
 from bot.domain.meetings.meetings import Meeting
@@ -32,6 +33,7 @@ from bot.facts.routine import replan_routine_steps
 from bot.meetings.agenda import save_manual_order
 from bot.meetings.cards import agenda as cards
 from bot.meetings.cards.chairing import build_start_button
+from bot.meetings.cards.declined_items import ItemDeclined
 from bot.meetings.chairing import show_progress
 from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.item_choice import require_item_and_meeting
@@ -301,7 +303,7 @@ def find_editable_item(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
 
 
 def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:
-    """Accepts or drops an item.
+    """Accepts or drops an item. Its proposer is told if somebody else drops it.
 
     A dropped item that is accepted again goes to the end of the agenda, but before the item “other business”.
     If it is the item that opens the meeting, it goes to the top instead.
@@ -317,6 +319,9 @@ def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.It
         ctx.tx.agenda.set_order([other.id for other in order])
     ctx.tx.agenda.change(item.id, state=state.value)
     replan_routine_steps(ctx.tx)
+    if state is rules.ItemState.DROPPED and item.member_id not in (None, ctx.member.id):
+        key = join_key(ItemDeclined.name, item.id, ctx.now)
+        ItemDeclined(item.id).send(ctx.tx, [expect(item.member_id)], key=key, deadline=meeting.ends_at)
     ctx.log(f"item-{state.value}", Key.ITEM.of(item.id), meeting=meeting.id)
 
 

@@ -45,7 +45,7 @@ from bot.domain.votes.rights import (
 )
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.facts.agenda import list_agenda_items, was_on_agenda
+from bot.facts.agenda import is_declined, list_agenda_items, was_on_agenda
 from bot.facts.automatic_items import put_on_agenda
 from bot.facts.groups import find_lead
 from bot.facts.meetings import read_meeting
@@ -386,6 +386,12 @@ def _move_to_meeting(ctx: Context, vote: Vote, meeting: Meeting) -> Vote:
 
 def _require_fit_for_agenda(ctx: Context) -> None:
     vote = _lock_draft(ctx)
+    if is_declined(ctx.tx, vote):
+        item = expect(find_vote_item(ctx.tx.agenda.of_meeting(expect(vote.meeting_id)), vote))
+        refusal = Refusal("This vote was declined, so it is not on the agenda.")
+        if ctx.is_allowed(Action.ADMINISTER):
+            raise refusal.offer("Restore item", "item", str(item.id), "accept")
+        raise refusal.offer("Contact the secretariat", "contact")
     is_choosing = OPEN_FORM_FIELD in ctx.request.args.by_name and list_other_meetings(ctx.tx, ctx.actor, vote)
     has_meeting = _find_other_meeting(ctx, vote) or is_choosing or may_add_to_agenda(ctx, vote)
     if not (has_meeting or was_on_agenda(ctx.tx, vote)):
