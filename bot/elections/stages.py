@@ -48,8 +48,10 @@ from bot.elections.timing import (
     with_meeting_deadline,
 )
 from bot.facts import elections as facts
-from bot.facts.automatic_items import add_automatic_items
+from bot.facts.automatic_items import add_automatic_items, put_on_agenda
 from bot.facts.prompts import list_secretary_ids
+from bot.facts.routine import replan_routine_steps
+from bot.facts.votes import read_vote
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -243,6 +245,8 @@ def _draft_vote(
         tx.votes.set_agenda_item(vote.id, election.item_id)
     if election.meeting_id is not None:
         add_automatic_items(tx, election.meeting_id)
+        put_on_agenda(tx, read_vote(tx, vote.id))  # even if the agenda is closed
+        replan_routine_steps(tx)
     tx.log.append("motion-drafted", Key.VOTE.of(vote.id), {"election": election.id, "profile": profile.slug})
     if should_schedule and opens_at:
         schedule_vote(tx, vote, actor_id=None)

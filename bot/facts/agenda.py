@@ -194,14 +194,10 @@ def was_on_agenda(tx: Transaction, vote: Vote) -> bool:
 def opens_with_meeting(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote opens at its scheduled time, `opens_at`, and not at its agenda item.
 
-    If Plenary takes routine steps automatically (`runs_itself`), it opens a draft at its agenda item instead,
-    unless the draft belongs to an election.
+    If Plenary takes routine steps automatically (`runs_itself`), it opens a draft at its agenda item instead.
     """
     is_left_to_plenary = tx.community.runs_itself and vote.state is VoteState.DRAFT
-    if vote.opens_at is None:
-        return False
-    opens_at_item = is_left_to_plenary and tx.elections.of_vote(vote.id) is None
-    return not opens_at_item
+    return vote.opens_at is not None and not is_left_to_plenary
 
 
 def is_too_early_to_open(tx: Transaction, draft: Vote, meeting: Meeting) -> bool:

@@ -102,7 +102,8 @@ def opens_with_item(tx: Transaction, item: Item) -> bool:
     meeting = read_meeting(tx, item.meeting_id)
     if vote.state is not VoteState.DRAFT or item.state is not ItemState.ACCEPTED:
         return False
-    if tx.elections.of_vote(vote.id) or _was_refused(tx, vote, meeting):
+    is_later_round = vote.drafted_at >= meeting.ends_at and tx.elections.of_vote(vote.id) is not None
+    if is_later_round or _was_refused(tx, vote, meeting):
         return False
     return meeting.dropped_at is None and _is_recent(tx, meeting)
 

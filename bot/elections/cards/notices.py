@@ -23,6 +23,7 @@ from bot.domain.elections.candidates import (
 )
 from bot.domain.elections.elections import IMMEDIATE_NOMINATION_PERIOD, Election, ElectionState, is_nominating
 from bot.domain.expecting import expect
+from bot.domain.meetings.routine import Routine
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.votes.votes import VoteState
@@ -37,6 +38,7 @@ from bot.elections.cards.elections import (
 )
 from bot.elections.cards.seats import explain_missing_rights, name_seats
 from bot.facts import elections as facts
+from bot.facts.routine import is_step_automatic
 from bot.notifications.audience import list_group_member_ids
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Redraw, Timing, ToDo
@@ -367,7 +369,7 @@ class ElectionDrafted(ElectionNotice):
         if election is None or election.state is not ElectionState.VOTING:
             return None
         votes = [vote for vote in facts.list_current_votes(tx, election) if vote.state is VoteState.DRAFT]
-        if not votes:
+        if all(is_step_automatic(tx, Routine.OPEN, vote.id) for vote in votes):  # also true without votes
             return None
         if len(votes) == 1:
             request = l10n.text(
