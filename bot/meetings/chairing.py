@@ -29,7 +29,8 @@ from bot.votes.lookup import may_open_vote, may_see_vote
 
 def show_progress(ctx: Context, meeting: Meeting) -> Reply:
     """Returns the reply that shows the current item. In a chat it has the buttons of the chair's desk."""
-    item = read_progress(ctx.tx, meeting).current
+    progress = read_progress(ctx.tx, meeting)
+    item = progress.current
     is_button_on_page = ctx.request.args.pressed and not ctx.in_chat
     if item and is_button_on_page:  # the web page already shows the next item and the buttons
         title = ctx.l10n.words("Now: {title}", title=name_item(ctx.tx, item, ctx.l10n))
@@ -48,6 +49,7 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
         Actions(tuple(buttons)),
         ctx.button("Record a decision", "decide", str(meeting.id)),
         ctx.button("Agenda", "agenda", str(meeting.id)),
+        ctx.button("End meeting", "end-meeting", str(meeting.id)) if progress.next else None,
     )
 
 

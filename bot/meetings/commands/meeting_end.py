@@ -21,7 +21,7 @@ from bot.domain.refusal import Refusal
 from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.minutes import list_awaited_votes
-from bot.facts.proceedings import list_activity_times
+from bot.facts.proceedings import list_activity_times, read_progress
 from bot.meetings.cards.rescheduling import render_open_votes
 from bot.meetings.cards.sessions import format_session_name
 from bot.meetings.meeting_choice import ANY_MEETING_PARAM, require_named_meeting, require_planned
@@ -67,6 +67,7 @@ def end_meeting(ctx: Context) -> Reply:
 def _adjourn(ctx: Context, meeting: Meeting) -> None:
     """Ends the meeting and asks for confirmation. Without that, the changes are rolled back."""
     items = list_agenda_items(ctx.tx, meeting)
+    unreached = _render_unreached(ctx, meeting)
     _record_early_start(ctx, meeting)
     # Everything below starts from the earlier start, so that it does not count as rescheduling the meeting.
     meeting = read_meeting(ctx.tx, meeting.id)
@@ -95,6 +96,7 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
     ctx.confirm(
         ctx.l10n.words("End {meeting} now?", meeting=meeting),
         *(ctx.l10n.text("{name} will be cancelled.", name=name) for name in names),
+        *unreached,
         *render_open_votes(ctx.tx, meeting, ctx.l10n),
         *_render_minutes_warning(ctx, meeting),
         ctx.l10n.text("You cannot undo this."),
@@ -122,6 +124,19 @@ def _record_early_start(ctx: Context, meeting: Meeting) -> None:
     if work_times:
         starts_at = min(*work_times, ctx.now - timedelta(minutes=1))  # a session cannot be empty
         ctx.tx.sessions.change(next_session, replace(next_session.sitting, starts_at=starts_at))
+
+
+def _render_unreached(ctx: Context, meeting: Meeting) -> list[Text]:
+    """Counts the remaining items, if the meeting has followed its agenda in Plenary."""
+    progress = read_progress(ctx.tx, meeting)
+    count = sum(not item.is_pending for item in progress.upcoming) if progress.current else 0
+    if not count:
+        return []
+    return [
+        ctx.l10n.count_text(
+            "{count} agenda item has not been reached.", "{count} agenda items have not been reached.", count
+        )
+    ]
 
 
 def _render_minutes_warning(ctx: Context, meeting: Meeting) -> list[Text]:
