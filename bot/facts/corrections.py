@@ -43,6 +43,9 @@ def list_current_facts(tx: Transaction, meeting_id: int) -> Iterator[MinutedFact
     meeting = read_meeting(tx, meeting_id)
     yield MinutedFact(FactKind.CHAIR, text=meeting.chair or "")
     yield MinutedFact(FactKind.PLACE, text=meeting.place or "")
+    if meeting.minuted_start and meeting.minuted_end:
+        hours = f"{meeting.minuted_start.isoformat()} {meeting.minuted_end.isoformat()}"
+        yield MinutedFact(FactKind.HOURS, detail=hours)
     # Attendance is stored as marks. These are only ever added, so their number is enough.
     mark_count = len(tx.attendance.of_meeting(meeting_id))
     yield MinutedFact(FactKind.ATTENDANCE, detail=str(mark_count))

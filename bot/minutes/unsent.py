@@ -27,6 +27,7 @@ _LocatedChange = tuple[MinutesPart, CorrectionKind, int | None]
 _CHANGE_BY_FACT_KIND: Mapping[FactKind, _LocatedChange] = {
     FactKind.CHAIR: (MinutesPart.MEETING, CorrectionKind.CHAIR, None),
     FactKind.PLACE: (MinutesPart.MEETING, CorrectionKind.MEETING, None),
+    FactKind.HOURS: (MinutesPart.MEETING, CorrectionKind.MEETING, None),
     FactKind.ATTENDANCE: (MinutesPart.ATTENDANCE, CorrectionKind.ATTENDANCE, None),
     FactKind.APOLOGY: (MinutesPart.ATTENDANCE, CorrectionKind.ATTENDANCE, None),
     FactKind.GUEST: (MinutesPart.ATTENDANCE, CorrectionKind.ATTENDANCE, None),

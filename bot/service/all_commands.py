@@ -92,7 +92,7 @@ from bot.meetings.commands import (
     sign_ups,
     sites,
 )
-from bot.minutes.commands import minutes
+from bot.minutes.commands import hours, minutes
 from bot.minutes.commands import part_corrections as minutes_corrections
 from bot.minutes.commands import steps as minutes_steps
 from bot.minutes.commands import texts as minutes_texts
@@ -180,7 +180,7 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         file_removal, files,
         meeting_changes, meeting_details, session_changes, sites, proceedings, room_questions, meeting_end,
         calendar_invitations, check_out, room_readiness, voting_rights, proxies, proxy_ballots,
-        proxy_settings,
+        proxy_settings, hours,
         backgrounds, papers,
         calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
         call_series, update_previews, news_schedules, announcing, announcement_corrections,

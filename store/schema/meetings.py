@@ -44,6 +44,8 @@ meetings = table(
     Column("own_title", Text),
     Column("notice_days", Integer),
     optional_instant_column("notice_sent_at"),
+    optional_instant_column("minuted_start"),
+    optional_instant_column("minuted_end"),
     UniqueConstraint("key"),
     Index(None, "ends_at"),
     never_reuse_ids=True,
@@ -54,6 +56,7 @@ meetings = table(
 - `link` is the URL for taking part online, and `place` is where people meet in person.
 - `own_title` is the title that a secretary has given it later. The calendar rule only changes `title`.
 - `notice_days` is how many days before it the formal notice is due, if it has one.
+- `minuted_start` and `minuted_end` are the times that a secretary has entered for its minutes.
 - `chair` is the name of the person who chairs it.
 - `dropped_at` is when it was cancelled, and `adjourned_at` is when the chair or the secretariat ended it.
 """

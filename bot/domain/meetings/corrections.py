@@ -29,6 +29,8 @@ class FactKind(StrEnum):
     """An action item, by its id. Its owner and due date are in `member_id` and `due_at`."""
     CHAIR = "chair"
     PLACE = "place"
+    HOURS = "hours"
+    """The start and the end that a secretary has entered. `detail` has both in ISO format."""
     ATTENDANCE = "attendance"
     """`detail` is the number of check-ins and roll-call entries.
 

@@ -10,6 +10,7 @@ In the names of commands and events, “note” means the minutes.
 """
 
 from dataclasses import replace
+from datetime import datetime
 
 from bot.commands.context import Context
 from bot.commands.registry import Router
@@ -116,6 +117,9 @@ def _restore_fact(ctx: Context, meeting_id: int, difference: Difference) -> None
             ctx.tx.meetings.set_chair(meeting_id, expect(sent_fact).text or "")
         case FactKind.PLACE:
             ctx.tx.meetings.set_place(meeting_id, expect(sent_fact).text or "")
+        case FactKind.HOURS:
+            start, end = map(datetime.fromisoformat, sent_fact.detail.split()) if sent_fact else (None, None)
+            ctx.tx.meetings.set_minuted_hours(meeting_id, start, end)
         case FactKind.ATTENDANCE:
             # A correction only adds attendance marks, and `detail` is their number when the minutes were
             # sent. The later ones are deleted.

@@ -1,7 +1,7 @@
 """Describes when a meeting began and ended, for its minutes.
 
-The actual times are known if the chair started the first item and ended the meeting in Plenary. Otherwise the
-minutes give the scheduled times, and say so.
+The actual times are known if the chair started the first item and ended the meeting in Plenary, or if a
+secretary has entered them. Otherwise the minutes give the scheduled times, and say so.
 
 A meeting has one or more sessions. A session's `sitting` holds its scheduled times and its time zone.
 """
@@ -24,8 +24,7 @@ def describe_meeting_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -
         return ()
     first = sessions[0]
     last = max(sessions, key=lambda session: session.ends_at)
-    began_at = _find_start(tx, meeting, first)
-    ended_at = _find_end(meeting, last)
+    began_at, ended_at = find_actual_hours(tx, meeting)
     start = began_at or first.starts_at
     end = ended_at or last.ends_at
     if len(sessions) == 1 and _is_same_day(start, end, first.sitting.zone):
@@ -50,6 +49,15 @@ def describe_meeting_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -
     else:
         end_sentence = l10n.minutes.say("Scheduled end: {at}.", at=end_text)
     return join_sentences(start_sentence, end_sentence)
+
+
+def find_actual_hours(tx: Transaction, meeting: Meeting) -> tuple[datetime | None, datetime | None]:
+    """Returns when the meeting began and ended. Each is None if that is not known."""
+    sessions = tx.sessions.of_meeting(meeting.id)
+    if meeting.minuted_start or not sessions:
+        return meeting.minuted_start, meeting.minuted_end
+    last = max(sessions, key=lambda session: session.ends_at)
+    return _find_start(tx, meeting, sessions[0]), _find_end(meeting, last)
 
 
 def _find_start(tx: Transaction, meeting: Meeting, first: Session) -> datetime | None:
