@@ -58,6 +58,8 @@ _INITIALLY_PRESENT_FIELD = "shown"
 
 Only they can be unticked.
 """
+_PRETICKED_FIELD = "expected"
+"""The hidden field with the keys of those who were ticked in advance. Unticking one marks them as absent."""
 _NOBODY = "-"
 """The value of that field if nobody was present, because a platform may drop an empty field."""
 _TICK_ALL_FIELD = "tick"
@@ -171,12 +173,14 @@ class AttendanceForm:
             part_index, present, has_unticked_awaited=bool(awaited) and not preticks_awaited
         )
         intro = []
+        hidden = [(_INITIALLY_PRESENT_FIELD, _join_present_keys(present, guests))]
         if awaited and preticks_awaited:
+            hidden.append((_PRETICKED_FIELD, ",".join(entry.key for entry in awaited)))
             intro.append(self.ctx.l10n.text("Everyone who signed up is ticked. Untick anyone who is absent."))
         return replace(
             form,
             inputs=inputs,
-            args=(*form.args, (_INITIALLY_PRESENT_FIELD, _join_present_keys(present, guests))),
+            args=(*form.args, *hidden),
             intro=(*form.intro, *intro),
             others=tuple(buttons),
         )
@@ -322,6 +326,11 @@ def read_attendance_changes(
     initial_keys = _read_keys(ctx, _INITIALLY_PRESENT_FIELD)
     kept_keys = set(_read_keys(ctx, _PRESENT_FIELD, _GUESTS_FIELD))
     unticked = [entries_by_key[key] for key in initial_keys if key in entries_by_key and key not in kept_keys]
+    # Somebody who has checked in since the form opened is no longer awaited, and stays present.
+    missing_keys = {*_read_keys(ctx, _PRETICKED_FIELD)} - {
+        *_read_keys(ctx, ORGANISATIONS_FIELD, PEOPLE_FIELD)
+    }
+    unticked += [entry for entry in entries if entry.key in missing_keys and entry.is_awaited]
     guests: dict[Guest, bool] = {}
     for guest in ctx.tx.guests.of_meeting(meeting.id):
         was_ticked = _build_guest_key(guest) in initial_keys
