@@ -346,7 +346,7 @@ def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[
             "papers": read_background(tx, item).count_papers(),
             "state": states.get(item.id, ""),
             "is_now": item == progress.current,
-            "is_proposed": item.is_pending and meeting.is_ahead(tx.now),
+            "is_proposed": item.is_pending and item.begun_at is None,
             "buttons": (),
         }
         for item in items

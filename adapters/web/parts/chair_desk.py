@@ -257,6 +257,7 @@ def _list_todays_items(
             "title": name_item(tx, item, visit.l10n),
             "is_now": item == progress.current,
             "is_done": item.id in progress.done_ids,
+            "is_proposed": item.is_pending,
         }
         for item, at in timetable
         if is_today(at) or is_today(item.begun_at) or item in (progress.current, progress.next)
