@@ -223,6 +223,12 @@ def find_last_election(tx: Transaction, seat: Seat) -> Election | None:
     return latest if latest and tx.now < find_runner_up_deadline(latest) else None
 
 
+def was_holder_elected(tx: Transaction, seat: Seat) -> bool:
+    """Whether the seat's current holder has won it in an election."""
+    candidacies = tx.elections.list_candidacies(seat.holder_id) if seat.holder_id else ()
+    return any(candidate.seat == seat.slug for candidate in candidacies)
+
+
 def find_asked_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | None:
     """Returns the runner-up who was offered the seat and has not answered yet."""
     election = find_last_election(tx, seat)
