@@ -27,6 +27,7 @@ class TaskKind(Enum):
     ADMISSION = "people or a workspace wait to be let in"
     CLOSED = "somebody with a closed account may have left"
     UNREACHED = "people who act for others hear nothing from us"
+    ENQUIRIES = "messages to the secretariat wait for a reply"
     PROPOSALS = "proposed agenda items wait for an answer"
     VERSIONS = "a vote waits on a version that has been replaced"
     REPORTS = "groups have no report for the next meeting"
@@ -48,6 +49,7 @@ RESPONSE_TIMES: Mapping[TaskKind, timedelta] = {
     TaskKind.ADMISSION: timedelta(days=1),
     TaskKind.CLOSED: timedelta(days=1),
     TaskKind.UNREACHED: timedelta(days=3),
+    TaskKind.ENQUIRIES: timedelta(days=3),
     TaskKind.VERSIONS: timedelta(days=3),
     TaskKind.REPORTS: timedelta(days=7),
     TaskKind.MEETING: timedelta(days=7),

@@ -50,7 +50,7 @@ from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
 from bot.prompts.cards.first_tasks import list_first_tasks
 from bot.tools.cards import tools
-from bot.views import Actions, Divider, Spans, Style, join_sentences, plain
+from bot.views import Actions, Divider, Element, Spans, Style, join_sentences, plain
 from bot.votes.cards.questions import describe_numbered_question, describe_question
 from bot.votes.cards.version_choice import (
     build_choice_buttons,
@@ -63,6 +63,7 @@ from bot.votes.version_requests import list_outdated_votes
 
 MAX_REQUESTS_SHOWN = 5
 """How many pending confirmations, or accounts to link, one task shows."""
+MAX_ENQUIRY_EXCERPT = 300
 MAX_PAUSED_VOTES = 50
 MAX_CLOSED_VOTES = 50
 """How many of the latest closed votes are searched for results to make final."""
@@ -80,6 +81,7 @@ def list_secretariat_tasks(tx: Transaction, l10n: Localizer, *, can_send_email: 
         lambda: _list_votes_without_quorum(tx, open_votes, l10n),
         lambda: _list_paused_votes(tx, l10n),
         lambda: _list_admissions(tx, l10n),
+        lambda: _list_enquiries(tx, l10n),
         lambda: _list_lookalikes(tx, l10n),
         lambda: _list_proposals(tx, l10n),
         lambda: _list_closed_accounts(tx, l10n, can_send_email=can_send_email),
@@ -194,6 +196,25 @@ def _list_admissions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         view_button = l10n.button("View workspace", "workspace", tenant.key)
         tenant_title = l10n.words("{tenant} has asked to connect", tenant=name)
         yield Task(TaskKind.ADMISSION, tenant_title, buttons=(admit, view_button))
+
+
+def _list_enquiries(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Yields a task for the messages to the secretariat that nobody has answered, with the oldest ones."""
+    enquiries = tx.enquiries.list_unanswered()
+    if not enquiries:
+        return
+    title = l10n.count_words(
+        "{count} message is waiting for a reply", "{count} messages are waiting for a reply", len(enquiries)
+    )
+    shown = enquiries[:MAX_REQUESTS_SHOWN]
+    entries: list[Element] = []
+    for enquiry in shown:
+        writer = describe_member(tx, tx.people.member(enquiry.member_id))
+        entries += (
+            l10n.text("{label}: {text}", label=writer, text=l10n.excerpt(enquiry.text, MAX_ENQUIRY_EXCERPT)),
+            Actions((l10n.button("Reply", "reply", str(enquiry.id), form=True),)),
+        )
+    yield Task(TaskKind.ENQUIRIES, title, more=(*entries, *l10n.count_more(len(enquiries) - len(shown))))
 
 
 def _list_lookalikes(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
