@@ -15,8 +15,8 @@ from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation, UnlistedReason
 from bot.domain.people.people import Member
+from bot.groups.voting_rights import merge_voting_rights
 from bot.people.claims import end_claim, finish_confirmation
-from bot.people.voting_rights import merge_voting_rights
 from bot.ports import Transaction
 
 

@@ -33,12 +33,12 @@ from bot.facts.voting_rights import find_club_membership
 from bot.groups.joining import join_group, make_leads_representatives
 from bot.groups.lifecycle import plan_next_step
 from bot.groups.names import make_slug
+from bot.groups.voting_rights import remove_vote
 from bot.people.cards.claims import ClaimConfirmed
 from bot.people.claims import finish_confirmation
 from bot.people.enrolment import enrol
 from bot.people.identity_rules import keep_listed_apart
 from bot.people.list_planning import index_organisations
-from bot.people.voting_rights import remove_vote
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 

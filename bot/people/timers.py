@@ -1,10 +1,10 @@
 """Maps each timer that concerns people or workspaces to the function that runs when it fires."""
 
 from bot.commands.due_timers import TimerHandlers
+from bot.groups.voting_rights import end_vote_if_due
 from bot.people.absences import begin_absence
 from bot.people.erasure import erase_expired
 from bot.people.identity_rules import check_deadline
-from bot.people.voting_rights import end_vote_if_due
 from bot.people.workspaces import notify_of_broken_connections, warn_about_secrets
 from bot.ports.timers import TimerKind
 

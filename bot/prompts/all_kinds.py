@@ -36,6 +36,7 @@ from bot.groups.cards.role_changes import GroupRoleChanged
 from bot.groups.cards.roles import GroupHandedOver, OrganisationUnrepresented, VacantRoleReminder
 from bot.groups.cards.standing import StandingAtRisk, StandingDecided, StandingLost
 from bot.groups.cards.updates import UpdateHidden
+from bot.groups.cards.voting_rights import VotingRightChanged
 from bot.groups.channel_requests import ChannelAllowed, ChannelRequested
 from bot.groups.chat_updates import UpdateDeleted, UpdateSuggested
 from bot.groups.unposted import UpdateUnposted
@@ -81,7 +82,6 @@ from bot.people.cards.lookalikes import AccountsKeptApart, SamePersonSuspected
 from bot.people.cards.offices import OfficeChanged
 from bot.people.cards.own_data import ErasurePlanned
 from bot.people.cards.own_files import FilesLeftBehind
-from bot.people.cards.voting_rights import VotingRightChanged
 from bot.people.cards.workspaces import (
     ClientSecretExpiring,
     ConnectionCut,

@@ -40,6 +40,7 @@ from bot.groups.commands import (
     update_changes,
     update_previews,
     updates,
+    voting_rights,
 )
 from bot.home.commands import (
     calendar_invitations,
@@ -117,7 +118,6 @@ from bot.people.commands import (
     offices,
     organisation_import,
     own_data,
-    voting_rights,
     workspaces,
 )
 from bot.phrases import Localizer

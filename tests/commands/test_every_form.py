@@ -108,6 +108,10 @@ CASES = {
     ),
     "set-meetings": Case("at", "10:00", "11:00"),
     "set-reminders": Case("notice", "30", "40"),
+    "set-proxies": Case("proxies", "2", "3"),
+    "correct-hours": Case(
+        "start", "09:05", "09:10", {"meeting": "1"}, (MEETING_BEGINS, "correct-hours 1 09:01 12:00")
+    ),
     "set-votes": Case("open_for", "3", "4"),
     "time-item": Case("minutes", "25", "35", {"item": "1"}, (f"{ITEM} lasts 20",)),
     "timezone": Case("zone", "Africa/Dakar", "Asia/Tokyo"),
@@ -145,7 +149,7 @@ class Writer:
 
 @pytest.fixture
 def ana(tmp_path: Path, name: str) -> Iterator[Writer]:
-    if name == "set-votes":
+    if name in ("set-votes", "set-proxies"):
         with Club(tmp_path) as club:
             club.member("Ana", "secretary")
             yield Writer(club)

@@ -27,7 +27,7 @@ NOTICE_AT = datetime(2026, 10, 22, 7, tzinfo=UTC)
 def club(tmp_path: Path) -> Iterator[Makers]:
     """The club whose second meeting is the annual one, with a motion, an election and a paper."""
     with Makers(tmp_path) as makers:
-        makers.does("Sam", f"change-meeting 2 title “{TITLE}” notice 21")
+        makers.does("Sam", f"change-meeting 2 titled “{TITLE}” notice 21")
         makers.does("Sam", f"motion plenary “{RULE}” --two-thirds")
         assert f"on the agenda of {TITLE}" in makers.reads("Sam", "hand in 1 at 2")
         makers.call("Treasurer", "Ana", "Ben", when=2)

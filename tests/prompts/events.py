@@ -17,6 +17,8 @@ from bot.domain.groups.groups import Group, GroupState, GroupStep, Role
 from bot.domain.groups.news_schedules import NewsSchedule
 from bot.domain.groups.standing import Standing, StandingStep
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateContent, UpdateKind
+from bot.domain.meetings.agenda import ItemKind, ItemState
+from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.routine import Routine
 from bot.domain.people.account_changes import ChangeKind
@@ -252,6 +254,36 @@ class World:
 
     def move(self) -> int:
         return self.tx.meetings.move(self.meeting.id, self.meeting.starts_at + DAY, self.ben.id).id
+
+    def begin_meeting(self) -> int:
+        self.tx.meetings.move(self.meeting.id, self.tx.now - timedelta(minutes=5), member_id=None)
+        return self.meeting.id
+
+    def overrule_check_in(self) -> int:
+        (session, *_) = self.tx.sessions.of_meeting(self.begin_meeting())
+        self.tx.attendance.mark(session.id, self.home.id, Presence.IN, self.ana.id, member_id=self.ana.id)
+        self.tx.attendance.mark(session.id, self.home.id, Presence.ABSENT, self.ben.id)
+        return self.meeting.id
+
+    def lack_quorum(self) -> int:
+        self.coming()
+        self.begin_meeting()
+        return self.vote(VoteState.DRAFT)
+
+    def decline_item(self) -> int:
+        item = self.tx.agenda.propose(self.meeting.id, "Customs", ItemKind.DISCUSSION, self.ana.id)
+        return self.tx.agenda.change(item.id, state=ItemState.DROPPED).id
+
+    def set_notice(self) -> int:
+        self.tx.meetings.set_notice_days(self.meeting.id, 21)
+        return self.meeting.id
+
+    def proxy(self) -> int:
+        return self.tx.proxies.add(self.meeting.id, self.ben.id, self.ana.id).id
+
+    def lose_vote(self) -> int:
+        self.tx.organisations.add_personal(self.ana)
+        return 0
 
     def sign_off(self) -> int:
         self.tx.sign_ups.register(self.meeting.id, self.home.id, Attendance.NO, self.ben.id)
@@ -509,6 +541,15 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "calendar-invitation": World.subscribe,
     "news": World.post_last_week,
     "meeting-dropped": World.dropped,
+    "meeting-notice": World.set_notice,
+    "notice-sent": World.set_notice,
+    "item-declined": World.decline_item,
+    "check-in-asked": World.begin_meeting,
+    "check-in-overruled": World.overrule_check_in,
+    "awaits-quorum": World.lack_quorum,
+    "proxy-given": World.proxy,
+    "proxy-ended": World.proxy,
+    "voting-right": World.lose_vote,
     "open-at-move": lambda w: (w.vote(VoteState.OPEN), w.move())[1],
     "note": World.past_note,
     "note-comment": lambda w: w.comment_on_note(),

@@ -57,6 +57,19 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "set-meetings": {"-": Row(("months:", "1", "2"), frozenset({"secretary"}))},
         "set-reminders": {"-": Row(("30",), frozenset({"secretary"}))},
         "set-votes": {"-": Row(("none",), frozenset({"secretary"}))},
+        "set-proxies": {"-": Row(("2",), frozenset({"secretary"}))},
+        "proxy": {"-": Row((f"#{world.members['lead']}",), CONFIRMED)},
+        "proxies": {"-": Row((), SEEING)},
+        "enter-proxy": {
+            "-": Row(
+                (f"#{world.members['lead']}", "to", f"#{world.members['person']}"), frozenset({"secretary"})
+            )
+        },
+        "confirm-proxy": {"-": Row(("1",), CONFIRMED | {"secretary"})},
+        "end-proxy": {"-": Row(("1",), CONFIRMED | {"secretary"})},
+        "fill-proxies": {"-": Row((str(votes["training"]),), SEEING)},
+        "cast-proxies": {"-": Row((str(votes["training"]),), frozenset({"delegate", "alternate"}))},
+        "give-up-vote": {"-": Row((), CONFIRMED)},
         "speak": {"-": Row(("fr",), EVERYONE)},
         "contact": {"-": Row(("Hello",), EVERYONE)},
         "reply": {"-": Row(("1", "Hello"), frozenset({"secretary"}))},
@@ -237,6 +250,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "add-site": (str(world.meeting), "Lima"),
                 "change-site": (str(world.meeting), "Rome", "zone", "Europe/Rome"),
                 "correct-attendance": (str(world.meeting),),
+                "correct-hours": (str(world.meeting), "09:05", "16:40"),
                 "correct-parts": (str(world.meeting),),
                 "discard-corrections": (str(world.meeting),),
                 "minute-action": (str(world.meeting), "Count", f"#{world.members['lead']}", "in 5d"),
@@ -257,6 +271,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "change-action": (str(world.action), "Count", f"#{world.members['lead']}", "in 5d"),
                 "ask-room": (str(world.items["Fleet"]), "Take a break?"),
                 "end-meeting": (str(world.meeting),),
+                "ask-check-ins": (str(world.meeting),),
             }.items()
         },
         "show-item": {"-": Row((str(world.items["Fleet"]),), SEEING)},
@@ -437,6 +452,10 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "reuse": {
             "group": Row((str(world.closed),), leads["training"]),
             "plenary": Row((str(votes["plenary"]),), plenary_drafters),
+        },
+        "ask-all-members": {
+            **{g: Row((str(drafts[g]),), leads[g]) for g in GROUPS},
+            "plenary": Row((str(drafts["plenary"]),), frozenset({"chair", "secretary"})),
         },
         "open": {
             "private": Row((str(world.private_draft),), frozenset({"secretary"})),

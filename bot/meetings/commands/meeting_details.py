@@ -41,7 +41,7 @@ DETAIL_PARAMS = (
     Param("link", Takes.WORD, "Meeting link", optional=True, keyword="link"),
     Param("chair", Takes.LINE, "Chaired by", optional=True, keyword="chair"),
 )
-_TITLE_PARAM = Param("title", Takes.LINE, "Title", optional=True, keyword="title")
+_TITLE_PARAM = Param("title", Takes.LINE, "Title", optional=True, keyword="titled")
 _NOTICE_PARAM = Param(
     "notice",
     Takes.WORD,

@@ -21,10 +21,10 @@ from bot.domain.zones import parse_zone
 from bot.facts.addresses import reads_in_chat
 from bot.facts.lookalikes import list_pairs_of
 from bot.facts.voting_rights import find_club_membership
+from bot.groups.commands.voting_rights import change_voting_right
 from bot.people import identity_rules
 from bot.people.cards import lookalikes as cards
 from bot.people.cards.account_changes import render_proposal_receipt
-from bot.people.commands.voting_rights import change_voting_right
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form

@@ -101,18 +101,11 @@ def test_the_roll_call_lists_signed_up_and_already_marked_organisations() -> Non
     assert list_for_roll_call(said, marks, 1) == {1, 2, 4}
 
 
-def test_only_organisations_marked_absent_that_did_not_vote_are_recorded_as_absent() -> None:
-    said = answers(o1="in", o2="online", o3="no", o4="in", o5="in", o6="in")
-    marks = [called(ONLINE), called(IN, organisation=9), *(called(ABSENT, organisation=o) for o in (5, 6))]
+def test_only_marks_say_who_was_present_unless_nobody_was_marked() -> None:
+    said = answers(o1="in", o2="online", o3="no", o4="in", o5="in")
+    marks = [called(ONLINE), called(IN, organisation=9), called(ABSENT, organisation=5)]
 
-    assert find_recorded_presences(said, marks, voter_ids=(1, 4, 6)) == {
-        1: ONLINE,
-        2: None,
-        4: IN,
-        5: ABSENT,
-        6: IN,
-        9: IN,
-    }
+    assert find_recorded_presences(said, marks) == {1: ONLINE, 2: None, 4: None, 5: ABSENT, 9: IN}
     assert find_recorded_presences(said[:3], []) == {1: IN, 2: ONLINE}, "nobody was marked at all"
 
 

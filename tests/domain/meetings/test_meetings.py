@@ -3,7 +3,6 @@
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-import pytest
 from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
@@ -49,20 +48,6 @@ def test_a_meeting_keeps_its_length_by_its_own_clock_wherever_it_moves(at: datet
     assert moved.move_to(START) == MEETING
 
 
-@pytest.mark.parametrize(
-    ("title", "becomes"),
-    [
-        ("Global Meeting 2026-10", "Global Meeting 2027-01"),
-        ("2026-10 meeting", "2026-10 meeting"),
-        ("Autumn meeting", "Autumn meeting"),
-    ],
-)
-def test_the_month_at_the_end_of_a_title_follows_by_the_meetings_own_clock(title: str, becomes: str) -> None:
-    new_year_in_rome = datetime(2026, 12, 31, 23, 30, tzinfo=UTC)
-
-    assert replace(MEETING, title=title).move_to(new_year_in_rome).title == becomes
-
-
 @given(MOVES, st.sampled_from([VoteState.DRAFT, VoteState.SCHEDULED]), st.timedeltas(timedelta(0), 9 * DAY))
 def test_a_vote_that_opens_with_the_meeting_moves_with_it_and_keeps_its_duration(
     move: MeetingMove, state: VoteState, window: timedelta
@@ -91,3 +76,9 @@ def test_only_an_open_vote_can_end_too_early_and_only_before_the_meeting_begins(
     early = ends_too_early(vote(state, None, START + after), MEETING)
 
     assert early is (state is VoteState.OPEN and after <= timedelta(0))
+
+
+def test_a_moved_meeting_keeps_its_title() -> None:
+    moved = replace(MEETING, title="Global Meeting 2026-10").move_to(datetime(2027, 1, 5, tzinfo=UTC))
+
+    assert (moved.title, moved.named_month.month) == ("Global Meeting 2026-10", 10)

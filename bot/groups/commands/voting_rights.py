@@ -8,8 +8,8 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.voting_rights import find_club_membership
-from bot.people.cards.voting_rights import GIVE_UP_COMMAND, describe_voting_right, render_own_voting_right
-from bot.people.voting_rights import give_vote, remove_vote
+from bot.groups.cards.voting_rights import GIVE_UP_COMMAND, describe_voting_right, render_own_voting_right
+from bot.groups.voting_rights import give_vote, remove_vote
 from bot.requests import Reply
 from bot.views import Text
 

@@ -13,7 +13,7 @@ from bot.domain.people.organisations import Organisation
 from bot.facts.meeting_quorum import read_current_quorum_rule
 from bot.facts.meetings import find_current_meeting
 from bot.facts.voting_rights import VOTE_LOST_EVENT, find_end_of_vote
-from bot.people.cards.voting_rights import VotingRightChanged
+from bot.groups.cards.voting_rights import VotingRightChanged
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
