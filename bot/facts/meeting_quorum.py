@@ -25,7 +25,7 @@ from bot.ports import Transaction
 class SessionCount:
     """The numbers of voters at one session."""
 
-    present: Gathering
+    total: Gathering
     """Everybody who attended, including those who left early."""
     peak: Gathering
     """The largest number who are known to have been present at the same time."""
@@ -119,4 +119,4 @@ def _count_session(
         if mark.has_left and mark.organisation_id in leavers:
             departed.add(mark.organisation_id)
         peak = max(peak, gather(arrived - departed), key=lambda one: (one.counted, one.present))
-    return SessionCount(present=gather(present), peak=peak, remaining=gather(present - leavers))
+    return SessionCount(total=gather(present), peak=peak, remaining=gather(present - leavers))

@@ -64,7 +64,7 @@ def _count_attendees(tx: Transaction, meeting: Meeting) -> Gathering:
     # `count_quorum` has a result only in a club.
     if quorum_count := count_quorum(tx, meeting):
         nobody = Gathering(0, quorum_count.eligible, quorum_count.needed)
-        gatherings = (session.present for session in quorum_count.sessions if session)
+        gatherings = (session.total for session in quorum_count.sessions if session)
         return max(gatherings, key=lambda gathering: gathering.counted, default=nobody)
     attendees = list_present(tx.attendance.of_meeting(meeting.id))
     gathering = count_present(tx, meeting)

@@ -3,11 +3,12 @@
 from collections.abc import Mapping
 from pathlib import Path
 
+import pytest
+
 from bot.domain.meetings.attendance import Presence, find_presences, list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.votes.votes import Result
 from bot.facts.meetings import list_attendees
-from bot.facts.vote_figures import find_circumstances
 from bot.facts.votes import read_vote
 from bot.meetings.cards.briefing_message import describe_member_duties
 from tests.crowd.screens import read_view
@@ -265,7 +266,10 @@ def test_after_the_meeting_the_roll_may_be_corrected(
     assert there(office) == {organisations["Ridge Relief"]: Presence.ONLINE}
 
 
-def test_who_votes_during_a_session_is_present_for_a_rule_that_counts_presence(tmp_path: Path) -> None:
+@pytest.mark.parametrize(("checks_in", "result"), [(True, Result.PASSED), (False, Result.NO_QUORUM)])
+def test_a_voter_must_check_in_for_a_rule_that_counts_presence(
+    tmp_path: Path, checks_in: bool, result: Result
+) -> None:
     with Timely(tmp_path, str(Path(__file__).parents[1] / "fixtures/communities/years.yaml")) as bot:
         bot.member("clerk", "secretary")
         bot.member("ana")
@@ -275,27 +279,11 @@ def test_who_votes_during_a_session_is_present_for_a_rule_that_counts_presence(t
         bot.later(days=1)
         bot.open_motion("clerk", "assembly “Adopt the list?” as here closes in 7d")
         bot.says("ana", "vote 1 yes")
+        if checks_in:
+            bot.does("ana", "attend 1 in")
         bot.later(days=8)
 
-        vote = bot.do(lambda tx: read_vote(tx, 1))
-        assert vote.result is Result.PASSED
-        assert bot.do(lambda tx: find_circumstances(tx, vote)).present == 1
-
-
-def test_a_voter_is_present_in_chat_as_in_the_minutes_also_after_a_later_roll_call(tmp_path: Path) -> None:
-    with Timely(tmp_path, str(Path(__file__).parents[1] / "fixtures/communities/years.yaml")) as bot:
-        bot.member("clerk", "secretary")
-        bot.delegate("ana")
-        bot.says("clerk", "meeting new “Rome” date 2026-09-02 09:00 zone UTC")
-        bot.says("ana", "attend 1 in")
-        bot.later(days=1)
-        bot.open_motion("clerk", "assembly “Adopt the list?” as here closes in 7d")
-        bot.says("ana", "vote 1 yes")
-        bot.later(minutes=5)
-
-        assert "Marked as having left" in bot.does("clerk", f"attendance 1 {HOME} absent")
-
-        assert "Organisations present: 1" in reads(bot, "clerk", "meeting 1 everything")
+        assert bot.do(lambda tx: read_vote(tx, 1)).result is result
 
 
 def test_a_corrected_mark_takes_back_only_the_sign_up_that_it_made(

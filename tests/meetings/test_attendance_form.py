@@ -210,13 +210,10 @@ def test_a_coalition_ticks_people_and_counts_organisations(hall: HeldMeeting) ->
 
 def test_a_coalition_corrects_people_and_organisations_afterwards(hall: HeldMeeting) -> None:
     office = hall.office
-    office.open_motion("clerk", "plenary “Adopt the plan?”")
-    hall.says("Beni", "vote 1 yes")
     office.do(lambda tx: tx.organisations.add("Zeta Aid", "ngo", votes=True))
     hall.passes(days=12)
     hall.says("clerk", "note 1 draft")
     form = open_form(office, "correct-attendance 1", "clerk")
-    assert "Counted as present because they voted: Beni." in read_view(form)
 
     save(office, form, "Nora, Dede Aid", "Dede, Dede Aid", "Zeta Aid", "Alba, Alba Aid", name="clerk")
 

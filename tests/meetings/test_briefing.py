@@ -133,13 +133,26 @@ def test_a_paper_becomes_an_item_that_its_proposer_describes_until_the_agenda_cl
     assert topic.background == Background("It takes nine days.", (Paper(LINK, "Customs delays"),))
 
 
-def test_a_closed_agenda_refuses_a_paper_before_its_form_opens(room: Room) -> None:
+def close_agendas(room: Room, *meetings: str) -> None:
+    for meeting in meetings:
+        room.office.fills("clerk", "freeze", {"meeting": meeting, "sure": "yes"})
+
+
+def test_closed_agendas_refuse_a_paper_before_its_form_opens(room: Room) -> None:
     assert "New agenda item" in room.says("ana", "paper")
 
-    room.office.fills("clerk", "freeze", {"meeting": "1", "sure": "yes"})
+    close_agendas(room, "1", "2")
 
     assert "It is too late" in room.says("ana", "paper")
     assert "New agenda item" in room.says("clerk", "paper")
+
+
+def test_the_form_for_a_paper_chooses_the_first_meeting_whose_agenda_is_open(room: Room) -> None:
+    close_agendas(room, "1")
+
+    form = room.says("ana", "paper")
+
+    assert "value='2'" in next(line for line in form.splitlines() if "name='meeting'" in line)
 
 
 def test_a_closed_agenda_still_takes_a_paper_for_the_senders_vote_but_no_new_item(room: Room) -> None:
@@ -147,7 +160,7 @@ def test_a_closed_agenda_still_takes_a_paper_for_the_senders_vote_but_no_new_ite
     room.says("lead", "hand in 1")
     (item,) = (one for one in room.office.do(lambda tx: list_agenda_items(tx, room.first)) if one.member_id)
     room.office.do(lambda tx: tx.agenda.change(item.id, state=ItemState.ACCEPTED.value))
-    room.office.fills("clerk", "freeze", {"meeting": "1", "sure": "yes"})
+    close_agendas(room, "1", "2")
 
     form = room.says("lead", "paper")
 

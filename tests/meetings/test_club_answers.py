@@ -20,17 +20,6 @@ def club(tmp_path: Path) -> Iterator[Makers]:
         yield club
 
 
-def test_marking_a_voter_as_absent_says_that_they_still_count_as_present(club: Makers) -> None:
-    club.now = club.meeting.starts_at - timedelta(minutes=3)
-    club.open_motion("Sam", "assembly “Buy a saw?”")
-    club.does("Ben", "vote 1 yes")
-    club.later(hours=6)
-
-    answer = club.reads("Sam", "attendance 1 Ben, Cleo absent")
-
-    assert "Counted as present because they voted: Ben." in answer
-
-
 def test_the_preview_warns_of_a_vote_that_will_hold_up_the_minutes(club: Makers) -> None:
     assert "on hold" not in club.says("Sam", "motion assembly “Buy a saw?”")
     club.now = club.meeting.starts_at - timedelta(minutes=3)

@@ -136,7 +136,6 @@ def test_an_open_vote_keeps_her_and_her_ballot_does_not_bring_her_back(
     assert club.do(lambda tx: tx.ballots.count_turnout(1).cast) == 1
     assert club.do(lambda tx: find_circumstances(tx, read_vote(tx, 1)).present) == 5
     assert "Send the question to 4 voters?" in club.says("Sam", "ask the room “Buy a drill?”")
-    assert "Remove from attendance" not in list_labels(club.types("Sam", "attendance 1 Cleo absent"))
 
 
 def test_a_stored_absent_of_an_earlier_release_still_means_that_she_was_not_there(club: Makers) -> None:
@@ -186,7 +185,7 @@ def test_a_recent_show_of_hands_does_not_keep_a_leaver_in_the_count(hall: HeldMe
     assert (count_here(hall.office), list_leavers(hall.office)) == (2, ["Alba"])
 
 
-def test_a_later_vote_counts_a_leaver_as_present_only_if_it_votes(hall: HeldMeeting) -> None:
+def test_a_later_vote_does_not_count_a_leaver_as_present_even_if_it_votes(hall: HeldMeeting) -> None:
     hall.says("clerk", "attendance 1 Alba Aid, Beni Aid absent")
     hall.passes(minutes=1)
     hall.office.open_motion("clerk", "plenary “Adopt the plan?”")
@@ -194,7 +193,7 @@ def test_a_later_vote_counts_a_leaver_as_present_only_if_it_votes(hall: HeldMeet
     hall.says("Alba", "vote 1 yes")
 
     hall.passes(minutes=1)
-    assert hall.office.do(lambda tx: find_circumstances(tx, read_vote(tx, 1)).present) == 2
+    assert hall.office.do(lambda tx: find_circumstances(tx, read_vote(tx, 1)).present) == 1
 
 
 def test_somebody_who_declines_the_second_session_is_not_told_that_they_are_checked_in(

@@ -76,7 +76,7 @@ def list_rows(office: Office, name: str) -> list[Participant]:
 def count(club: Makers) -> tuple[int, int]:
     """Returns how many voters were present, and how many there were."""
     quorum = expect(club.do(lambda tx: count_quorum(tx, read_meeting(tx, 1))))
-    return expect(quorum.sessions[0]).present, quorum.eligible
+    return expect(quorum.sessions[0]).total.present, quorum.eligible
 
 
 @pytest.mark.parametrize("has_ended", [False, True])
@@ -123,19 +123,6 @@ def test_a_member_who_checked_in_and_was_also_ticked_is_one_person_once_she_agre
     minutes = draft(club)
     assert "In the room: Ana, Ben, Sam\n" in minutes
     assert "4 of 7 people took part" not in minutes
-
-
-def test_a_ballot_of_the_duplicate_shows_the_presence_of_the_remaining_member(club: Makers) -> None:
-    begin(club)
-    club.does("Sam", "attendance 1 Sam, Ben, Cleo, Ana in")
-    club.open_motion("Sam", "plenary “Sell the tent?”")
-    club.does(TWIN, "vote 1 yes")
-    club.pass_time(timedelta(days=15))
-    assert count(club) == (5, 7)
-
-    merge(club)
-
-    assert count(club) == (4, 6)
 
 
 def test_a_person_counts_for_the_quorum_if_one_of_their_profiles_did(club: Makers) -> None:

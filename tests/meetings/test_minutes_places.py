@@ -31,15 +31,14 @@ def hold(office: Office, *steps: str) -> HeldMeeting:
 @pytest.mark.parametrize(
     ("steps", "listed"),
     [
-        (("Nora: attend 1 online", "Dede: vote 1 yes"), APART),
+        (("Nora: attend 1 online", "Dede: vote 1 yes"), f"{ROOM}\n{ONLINE}, Dede Aid (Nora)\n"),
         (("Nora: attend 1 online", "Dede: attend 1 in"), APART),
-        (("Nora: attend 1 online", "Dede: vote 1 yes", "clerk: attendance 1 Dede Aid online"), APART),
         (
             ("Nora: attend 1 online", "clerk: attendance 1 Dede Aid in"),
             f"Dede Aid\n{ONLINE}, Dede Aid (Nora)",
         ),
         (("Dede: attend 1 online", "Dede: vote 1 yes"), f"{ROOM}\n{ONLINE}, Dede Aid (Dede)"),
-        (("clerk: attendance 1 Dede Aid online", "Dede: vote 1 yes"), f"{ROOM}\n{ONLINE}, Dede Aid (Dede)"),
+        (("clerk: attendance 1 Dede Aid online", "Dede: vote 1 yes"), f"{ROOM}\n{ONLINE}, Dede Aid\n"),
         (("clerk: attendance 1 Cora Aid in",), f"{ROOM}, Cora Aid (Cora)\nSigned up"),
         (("Nora: attend 1 in", "clerk: attendance 1 Dede Aid absent"), f"{ROOM}, Dede Aid (Nora)\n"),
     ],
@@ -62,7 +61,7 @@ def test_an_organisation_in_two_places_counts_once(office: Office) -> None:
     [
         (("Nora: attend 1 in", "Dede: attend 1 in"), "Nora online", APART),
         (("Nora: attend 1 online",), "Dede in the room", APART),
-        (("clerk: attendance 1 Dede Aid in", "Dede: vote 1 yes"), "Dede online", f"{ROOM}\n{ONLINE}, Dede"),
+        (("Dede: attend 1 in",), "Dede online", f"{ROOM}\n{ONLINE}, Dede"),
         (("clerk: attendance 1 Dede Aid in",), "Nora online", f"Dede Aid\n{ONLINE}, Dede Aid (Nora)"),
         (("clerk: attendance 1 Dede Aid in",), "Nora absent", f"{ROOM}, Dede Aid\n"),
         (("Nora: attend 1 online", "Dede: attend 1 in"), "Nora absent", f"Dede Aid (Dede)\n{ONLINE}\n"),
@@ -92,8 +91,12 @@ def test_a_button_in_the_chat_leads_to_the_correction(held: HeldMeeting) -> None
     assert f"{ROOM}, Cora Aid (Cora)\n" in read(held.edition())
 
 
-def test_a_voter_cannot_be_listed_as_absent(held: HeldMeeting) -> None:
-    assert "Cora voted during the meeting" in held.says("clerk", "correct-attendance 1 Cora absent")
+def test_a_voter_can_be_listed_as_absent(held: HeldMeeting) -> None:
+    held.says("clerk", "note 1 draft")
+
+    held.says("clerk", "correct-attendance 1 Cora absent")
+
+    assert "Did not take part: Cora Aid" in read(held.edition())
 
 
 def test_a_club_lists_a_person_once_and_corrects_it_after_the_meeting(tmp_path: Path) -> None:

@@ -188,5 +188,5 @@ def test_a_handed_in_draft_says_where_it_is_and_is_no_vote_of_the_briefing_yet(c
     answer = "\n".join(list_lines(club.presses("Ana", draft, "Add vote to agenda")))
 
     assert "The vote has been proposed for the agenda of Autumn meeting." in answer
-    assert "All 3 members can vote. Voting will be open until" in answer
+    assert "Those present decide. Voting will open at" in answer
     assert club.do(lambda tx: list_announced_votes(tx, tx.meetings.current_or_next())) == []

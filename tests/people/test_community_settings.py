@@ -84,10 +84,16 @@ def list_messages(club: ChatClub, name: str) -> list[str]:
     return [read_view(one.card) for one in club.platform.sent if one.user == name]
 
 
-def test_a_secretary_sees_three_forms_and_a_member_their_own_settings(club: ChatClub) -> None:
+def test_a_secretary_sees_four_forms_and_a_member_their_own_settings(club: ChatClub) -> None:
     card = club.chats("Sam", "settings")
 
-    assert [button.label for button in card.buttons] == ["Meetings", "Reminders", "Votes", "My settings"]
+    assert [button.label for button in card.buttons] == [
+        "Meetings",
+        "Reminders",
+        "Votes",
+        "Proxies",
+        "My settings",
+    ]
     assert (
         "invitation sent 11 days before the meeting, reports due 4 days before, briefing sent 3 days before"
         in read_view(card)

@@ -155,7 +155,7 @@ def test_a_list_adds_members_without_a_vote_and_changes_nobody_elses(club: Maker
     rows = "Name,Email,Can vote\nWyn Price,wyn@example.org,no\nZoe Hill,zoe@example.org,yes\nEli,,no"
 
     preview = club.asks("Sam", *split_command(f"import {rows}"))
-    club.agrees("Sam", preview)
+    club.asks("Sam", "load", Args.from_form(read_untouched(as_form(preview.view))))
 
     assert "is listed without a vote" in repr(preview)
     club.later(days=8)

@@ -282,7 +282,7 @@ class World:
         return self.tx.proxies.add(self.meeting.id, self.ben.id, self.ana.id).id
 
     def lose_vote(self) -> int:
-        self.tx.organisations.add_personal(self.ana)
+        self.tx.organisations.set_vote(self.home.id, votes=True, ends_at=self.tx.now + DAY)
         return 0
 
     def sign_off(self) -> int:

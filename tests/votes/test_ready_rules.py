@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.votes.votes import Result, VoteState
+from tests.meetings.planning import DAY
 from tests.rigs.office import HOME, add_delegate
 from tests.rigs.timely import Timely
 from tests.votes.conftest import PLAIN
@@ -50,13 +51,20 @@ def test_an_answer_on_paper_counts_by_mail_and_not_in_the_hall(
     assert bool(assembly.do(lambda tx: tx.ballots.list_current(1))) is counts
 
 
-def test_a_vote_by_mail_warns_of_organisations_that_have_not_signed_up(assembly: Timely) -> None:
-    warning = "Only organisations that have signed up for the next meeting can vote (currently 1 of 2)."
-    assert "Only organisations" not in assembly.reads("ana", "motion plenary “A new logo?” as by-mail")
+def test_own_rules_for_a_vote_by_mail_warn_of_organisations_that_have_not_signed_up(tmp_path: Path) -> None:
+    file = tmp_path / "assembly.yaml"
+    file.write_text(PLAIN + "more_profiles: {by-mail: {roll: signed-up}}\n")
+    with Timely(tmp_path, str(file)) as assembly:
+        assembly.member("ana", "secretary")
+        assembly.appoints("ana")
+        assembly.do(lambda tx: tx.meetings.add("Meeting", tx.now + DAY, tx.now + 2 * DAY, "UTC", "key"))
+        assembly.signs_up("ana")
+        assert "Only organisations" not in assembly.reads("ana", "motion plenary “A new logo?” as by-mail")
 
-    assembly.do(lambda tx: add_delegate(tx, "bob", "Harbour Aid"))
+        assembly.do(lambda tx: add_delegate(tx, "bob", "Harbour Aid"))
 
-    assert warning in assembly.reads("ana", "motion plenary “A new name?” as by-mail")
+        preview = assembly.reads("ana", "motion plenary “A new name?” as by-mail")
+        assert "have signed up for the next meeting can vote (currently 1 of 2)." in preview
 
 
 def test_the_secretary_reads_which_answer_on_paper_was_recorded(assembly: Timely) -> None:

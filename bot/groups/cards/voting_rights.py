@@ -1,7 +1,7 @@
 """Says whether a club's member has a vote, to them and to the secretary who has changed that."""
 
 from bot.domain.people.organisations import Organisation
-from bot.facts.voting_rights import find_club_membership, find_end_of_vote
+from bot.facts.voting_rights import find_end_of_vote
 from bot.notifications.notification import Notification, RenderContext
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -51,5 +51,6 @@ class VotingRightChanged(Notification):
     topic = gettext_noop("Voting rights")
 
     def render(self, ctx: RenderContext) -> Card | None:
-        membership = find_club_membership(ctx.tx, ctx.reader)
-        return render_own_voting_right(ctx.tx, membership, ctx.l10n) if membership else None
+        if ctx.reader.organisation_id is None:
+            return None
+        return render_own_voting_right(ctx.tx, ctx.tx.organisations.get(ctx.reader.organisation_id), ctx.l10n)

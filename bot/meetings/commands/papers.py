@@ -40,8 +40,13 @@ from bot.views import Form, Link, Strong, Style
 router = Router()
 
 
+def _find_open_meeting(ctx: Context) -> Meeting | None:
+    """Returns the first planned meeting to whose agenda the sender can add an item."""
+    return next((meeting for meeting in ctx.tx.meetings.upcoming() if can_add_items(ctx, meeting)), None)
+
+
 def _can_add_new_item(ctx: Context) -> bool:
-    return any(can_add_items(ctx, meeting) for meeting in ctx.tx.meetings.upcoming())
+    return _find_open_meeting(ctx) is not None
 
 
 def _find_meeting(ctx: Context) -> Meeting:
@@ -70,6 +75,8 @@ def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
         # A typed number is a position on the agenda, but the form's options are ids.
         item = require_agenda_item(ctx, values["item"], _find_meeting(ctx))
         form_values["item"] = str(item.id)
+    elif not can_add_items(ctx, _find_meeting(ctx)) and (open_meeting := _find_open_meeting(ctx)):
+        form_values.setdefault("meeting", str(open_meeting.id))
     # An empty choice means a new item.
     item_param = replace(_ITEM_PARAM, optional=_can_add_new_item(ctx))
     if not ctx.stores_files:

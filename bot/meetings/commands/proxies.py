@@ -244,6 +244,7 @@ def _require_own_proxy(ctx: Context) -> Proxy:
     summary="Confirm a proxy that a secretary has entered for you",
     example="confirm-proxy 3",
     params=(_PROXY_PARAM,),
+    title="Proxy",
     requires=_require_own_proxy,
 )
 def confirm_proxy(ctx: Context) -> Reply:
@@ -270,6 +271,7 @@ def _require_proxy_to_end(ctx: Context) -> Proxy:
     summary="Revoke or decline a proxy",
     example="end-proxy 3",
     params=(_PROXY_PARAM,),
+    title="Proxy",
     requires=_require_proxy_to_end,
 )
 def end_proxy(ctx: Context) -> Reply:

@@ -49,6 +49,7 @@ def _require_running_meeting(ctx: Context) -> Meeting:
     hidden=True,
     summary="Ask the members who are not marked yet to check in",
     example="ask-check-ins 1",
+    title="Ask for check-ins",
     params=(replace(ANY_MEETING_PARAM, key=True),),
     requires=_require_running_meeting,
 )
@@ -96,6 +97,7 @@ def _require_vote_of_those_present(ctx: Context) -> Vote:
     hidden=True,
     summary="Let all members take part in a vote on the agenda, not only those present",
     example="ask-all-members 12",
+    title="Ask all members",
     params=(VOTE_PARAM,),
     requires=_require_vote_of_those_present,
 )

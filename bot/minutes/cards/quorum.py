@@ -39,7 +39,7 @@ def describe_meeting_quorum(tx: Transaction, meeting: Meeting, l10n: Localizer) 
 
 def _describe_proxies(quorum: QuorumCount, l10n: Localizer) -> Iterator[Spans]:
     """Yields “15 present, 4 represented” where the sentences about the quorum do not say that."""
-    for gathering in (session.present for session in quorum.sessions if session):
+    for gathering in (session.total for session in quorum.sessions if session):
         if gathering.represented and not quorum.needed:
             yield (_format_represented(gathering, l10n), ".")
         elif gathering.represented and not gathering.counts_represented:
@@ -63,15 +63,15 @@ def _describe_session(session: SessionCount | None, l10n: Localizer) -> Spans:
     """
     if session is None:
         return l10n.minutes.say("Attendance was not taken.")
-    if session.present.missing and session.peak.missing:
-        if session.present.represented:
+    if session.total.missing and session.peak.missing:
+        if session.total.represented:
             return l10n.minutes.say(
-                "It was not met, with {numbers}.", numbers=_format_represented(session.present, l10n)
+                "It was not met, with {numbers}.", numbers=_format_represented(session.total, l10n)
             )
         return l10n.minutes.count(
             "It was not met, with {count} present.",
             "It was not met, with {count} present.",
-            session.present.present,
+            session.total.present,
         )
     sentences = []
     if not session.peak.missing:
@@ -95,7 +95,7 @@ def _describe_quorum_met(session: SessionCount, l10n: Localizer) -> Spans:
         return l10n.minutes.say(
             "It was met, with {numbers}.", numbers=_format_represented(session.peak, l10n)
         )
-    if session.peak.present < session.present.present:
+    if session.peak.present < session.total.present:
         return l10n.minutes.count(
             "It was met, with {count} present at the same time.",
             "It was met, with {count} present at the same time.",

@@ -263,11 +263,13 @@ def render_left_out(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
     """Names the members of a club who are not on the roll because of something that a secretary did."""
     if not (vote.rule.people and vote.rule.body == Body.PLENARY):
         return []
-    steps = tx.vote_history.steps(vote.id)
+    ids_by_kind: dict[history.StepKind, list[int]] = {}
+    for step in tx.vote_history.steps(vote.id):
+        if step.kind in _LEFT_OUT_WORDINGS and step.member_id:
+            ids_by_kind.setdefault(step.kind, []).append(step.member_id)
     lines = []
-    for kind, wording in _LEFT_OUT_WORDINGS.items():
-        member_ids = [step.member_id for step in steps if step.kind is kind and step.member_id]
-        if names := [member.name for member in tx.people.list_by_ids(member_ids)]:
-            listed = l10n.join_some(names[:MAX_NAMED_MEMBERS], len(names))
-            lines.append(l10n.text(wording, Style.MUTED, names=listed))
+    for kind, member_ids in ids_by_kind.items():
+        names = [member.name for member in tx.people.list_by_ids(member_ids)]
+        listed = l10n.join_some(names[:MAX_NAMED_MEMBERS], len(names))
+        lines.append(l10n.text(_LEFT_OUT_WORDINGS[kind], Style.MUTED, names=listed))
     return lines

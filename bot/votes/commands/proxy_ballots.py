@@ -59,6 +59,7 @@ def fill_proxy_ballots(ctx: Context) -> Reply:
     hidden=True,
     summary="Submit the votes you entered as a proxy",
     example="cast-proxies 12",
+    title="Vote as a proxy",
     params=(VOTE_PARAM,),
     never_asks=True,
     is_part_of_ballot=True,
