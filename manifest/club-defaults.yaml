@@ -1,7 +1,7 @@
 # The defaults of a club (`members: people`). Each key here replaces the one in community-defaults.yaml.
 
-# Every member can vote, also between meetings. A vote closes after five days or as soon as everybody has voted,
-# and its result is then final.
+# Members can vote between meetings too. A vote closes after five days or as soon as everybody has voted, and its
+# result is then final. At its agenda item, a vote is for those present, and closes at the meeting's scheduled end.
 profiles:
   group-decision:
     name: {en: Group decision, fr: Décision du groupe, es: Decisión del grupo}

@@ -518,7 +518,7 @@ profiles:
     threshold: {share: more than 1/2, base: decided}
     quorum: {of: cast, share: more than 1/2}
     secrecy: open
-    from_meeting: yes                 # opens with the first session of the meeting
+    from_meeting: yes                 # never opens before the first session of the meeting
     window: 5d                        # 5 × 24 hours
     shortest: 5d
     challenge: 5d

@@ -191,7 +191,7 @@ profiles:
     window: 14d
     shortest: 7d
     challenge: 10d
-  recommendation:                     # two thirds of the members who are at the meeting
+  recommendation:                     # two thirds of the members who have checked in or are marked as present
     name: {en: Recommendation, fr: Recommandation}
     body: plenary
     threshold: {share: at least 2/3, base: present}
