@@ -23,6 +23,7 @@ GUIDES = (
     "voting",
     "reminders",
     "club-evening",
+    "annual-meeting",
     "minutes",
     "lists",
 )

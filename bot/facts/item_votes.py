@@ -80,6 +80,13 @@ def is_item_for_those_present(tx: Transaction, item: Item) -> bool:
     )
 
 
+def is_election_for_those_present(tx: Transaction, election: Election) -> bool:
+    """Whether an election that still takes nominations is meant for those who are present at its item."""
+    is_coming = election.state is ElectionState.NOMINATING and election.item_id
+    item = tx.agenda.get(expect(election.item_id)) if is_coming else None
+    return item is not None and is_item_for_those_present(tx, item)
+
+
 def _suits_room(tx: Transaction, profile_slug: str) -> bool:
     profile = tx.community.find_profile(profile_slug)
     return bool(profile and profile.roll is Roll.EVERYBODY and _calculate_room_minutes(tx, profile_slug))

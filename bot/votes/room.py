@@ -26,6 +26,7 @@ from bot.ports import Transaction
 
 ASK_CHECK_INS_COMMAND = "ask-check-ins"
 ASK_ALL_COMMAND = "ask-all-members"
+ELECT_BY_ALL_COMMAND = "elect-by-all"
 TIME_TO_CHECK_IN_AGAIN = timedelta(minutes=1)
 
 
@@ -74,7 +75,13 @@ def note_proxies(tx: Transaction, vote: Vote, profile: Profile) -> None:
         if giver in vote.rule.units and holder in vote.rule.units:
             tx.vote_history.add_step(vote.id, StepKind.REPRESENTED, proxy.holder_id, giver)
             tx.proxies.mark_used(proxy.id)
-            details: dict[str, str | int] = {"proxy": proxy.id, "unit": giver, "holder": holder}
+            source = "entered" if proxy.is_entered else "giver"
+            details: dict[str, str | int] = {
+                "proxy": proxy.id,
+                "unit": giver,
+                "holder": holder,
+                "source": source,
+            }
             tx.log.append("proxy-applied", Key.VOTE.of(vote.id), details)
     for proxy in representation.beyond_limit:
         tx.vote_history.add_step(vote.id, StepKind.PROXY_NOT_COUNTED, proxy.giver_id)

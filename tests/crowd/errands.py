@@ -11,7 +11,9 @@ from pathlib import Path
 from bot.domain.elections.elections import ACTIVE_ELECTION_STATES
 from bot.domain.keys import split_key
 from bot.domain.people.delegations import Rank
+from bot.facts.agenda import list_agenda_items
 from bot.facts.elections import list_current_votes
+from bot.facts.routine import find_vote_item
 from bot.ports import Transaction
 from bot.views import Style
 from tests.crowd.chat import OTHER_WORKSPACE, TENANTS
@@ -59,6 +61,13 @@ def _find_election_vote(tx: Transaction, things: Mapping[str, str]) -> int | Non
     return next((one.id for one in list_current_votes(tx, tx.elections.get(int(things["election"])))), None)
 
 
+def _find_vote_position(tx: Transaction, things: Mapping[str, str]) -> int | None:
+    """The number of the vote's item on the agenda."""
+    items = list_agenda_items(tx, tx.meetings.get(int(things["meeting"])))
+    item = find_vote_item(items, tx.votes.get(int(things["vote"])))
+    return items.index(item) + 1 if item else None
+
+
 def _find_minutes_call(tx: Transaction, things: Mapping[str, str]) -> int | None:
     minutes = tx.minutes.get(int(things["meeting"]))
     return minutes.calls[-1] if minutes and minutes.calls else None
@@ -70,6 +79,7 @@ _LOOKUPS: Mapping[str, Callable[..., object]] = {
     "chair's seat": lambda tx, things: next((one.slug for one in tx.community.seats if one.chair), None),
     "elected seat": _find_elected_seat,
     "election's vote": _find_election_vote,
+    "vote's item": _find_vote_position,
     "call about the minutes": _find_minutes_call,
 }
 """Slots for what people look up. Afterwards the last word alone names the same thing."""

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, LEAD_ROLES, Group, Role
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
+from bot.domain.meetings.notices import find_notice_time
 from bot.domain.people.hours import Hours
 from bot.domain.people.people import Member, Platform
 from bot.ports import Transaction
@@ -122,6 +123,12 @@ class _Preparation:
             else:
                 earliest = self._find_beginning()
                 moments = tuple(list_moments(due, rule.before, earliest, has_notice=rule.is_notice))
+            if kind == SIGN_UP and (notice_at := find_notice_time(self.meeting)):
+                # The meeting's notice replaces the invitation.
+                earliest = max(earliest, max(notice_at, *moments[:1], LONG_AGO) + DAY)
+                moments = tuple(at for at in moments if at >= earliest)
+                if not moments:
+                    continue
             latest = min(start, moments[-1] + 6 * DAY) if kind == NEWS else start
             for member_id in sorted(member_ids & self.readers.keys()):
                 member = self.readers[member_id]
@@ -178,14 +185,15 @@ class _Preparation:
         return usual if usual - self._find_beginning() >= 3 * DAY else self.meeting.starts_at
 
     def _find_briefing(self) -> datetime:
-        """When the agenda closes, otherwise two days before the meeting."""
+        """When the agenda closes, otherwise two days before the meeting. A notice does not move it."""
         beginning = self._find_beginning()
         usual = self._count_back(self.tx.community.phases.freeze)
-        planned = self.tx.phases.of_meeting(self.meeting.id).get(Phase.FREEZE, usual)
+        chosen = {} if self.meeting.notice_days else self.tx.phases.of_meeting(self.meeting.id)
+        planned = chosen.get(Phase.FREEZE, usual)
         if not beginning <= planned < self.meeting.starts_at:
             planned = max(beginning, self.meeting.starts_at - 2 * DAY)
         closed = self.tx.agenda.get_freeze(self.meeting.id)
-        if closed and (closed.member_id or closed.at >= beginning):
+        if closed and not self.meeting.notice_days and (closed.member_id or closed.at >= beginning):
             return min(planned, closed.at)
         return planned
 

@@ -59,6 +59,13 @@ def test_every_member_gets_the_business_that_morning_even_if_away(club: Makers) 
     assert "closed" in club.reads("Ana", "item “Dogs” at 2")
 
 
+def test_a_secretary_can_read_it_before_it_goes_out(club: Makers) -> None:
+    assert "[read-notice 2]" in club.reads("Sam", "meeting 2")
+
+    assert RULE in club.reads("Sam", "read-notice 2")
+    assert "has no formal notice" in club.reads("Sam", "read-notice 1")
+
+
 def test_it_replaces_the_invitation_and_the_briefing_follows_as_usual(club: Makers) -> None:
     reach(club, NOTICE_AT)
     club.headlines("Cleo")

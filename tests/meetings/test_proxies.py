@@ -166,6 +166,7 @@ def test_proxies_can_be_left_out_of_the_quorum(club: Makers) -> None:
     [
         ("Cleo", "proxy Ana", "as many proxies as one member may (2)"),
         ("Cleo", "proxy Eli", "cannot be passed on"),
+        ("Ana", "proxy Ben", "must decline it first"),
         ("Cleo", "proxy Cleo", "another member"),
         ("Cleo", "proxy Len", "has not signed in"),
         ("Cleo", "end-proxy 1", "Only the member who gave"),

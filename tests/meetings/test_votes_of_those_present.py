@@ -43,7 +43,7 @@ def read(club: Makers) -> Vote:
 
 def test_the_preview_says_that_the_vote_opens_at_its_item_and_names_no_earlier_deadline(club: Makers) -> None:
     for preview in (club.reads("Sam", "drafts 1"), repr(club.chats("Sam", "drafts 1"))):
-        assert "Voting will open at its agenda item and close at the end of the meeting" in preview
+        assert "Voting will open at its agenda item and close at the meeting’s scheduled end" in preview
         assert "open until" not in preview
     assert "Those at the meeting will vote on: Sell the tent?" in club.reads("Eli", "briefing")
 
@@ -137,6 +137,32 @@ def test_an_election_waits_for_the_quorum_too(tmp_path: Path) -> None:
         club.later(seconds=10)
 
         assert len(club.votes(election)[0].rule.units) == 4
+
+
+def test_an_election_can_ask_all_members_before_it_has_a_draft(tmp_path: Path) -> None:
+    with Makers(tmp_path) as club:
+        election = club.call("Treasurer", "Ana", "Ben", when=1)
+        assert f"[elect-by-all {election}]" in club.reads("Sam", f"election {election}")
+        assert "elect-by-all" not in club.reads("Eli", f"election {election}")
+
+        club.confirms("Sam", f"elect-by-all {election}")
+
+        begin(club, QUORUM)
+        reach_item(club)
+        assert len(club.votes(election)[0].rule.units) == len(PEOPLE)
+
+
+def test_ending_the_meeting_says_that_an_election_will_go_to_all_members(tmp_path: Path) -> None:
+    with Makers(tmp_path) as club:
+        election = club.call("Treasurer", "Ana", "Ben", when=1)
+        begin(club, QUORUM)
+        club.later(minutes=1)
+
+        assert "Its vote will open after the meeting, for all voters" in club.reads("Sam", "end-meeting 1")
+
+        club.confirms("Sam", "end-meeting 1")
+        club.later(hours=12)
+        assert len(club.votes(election)[0].rule.units) == len(PEOPLE)
 
 
 @pytest.mark.parametrize("comes_back", [True, False])

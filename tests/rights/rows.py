@@ -69,6 +69,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "end-proxy": {"-": Row(("1",), CONFIRMED | {"secretary"})},
         "fill-proxies": {"-": Row((str(votes["training"]),), SEEING)},
         "cast-proxies": {"-": Row((str(votes["training"]),), frozenset({"delegate", "alternate"}))},
+        "elect-by-all": {"-": Row((election,), frozenset({"chair", "secretary"}))},
+        "read-notice": {"-": Row((str(world.meeting),), frozenset({"secretary"}))},
         "give-up-vote": {"-": Row((), CONFIRMED)},
         "speak": {"-": Row(("fr",), EVERYONE)},
         "contact": {"-": Row(("Hello",), EVERYONE)},

@@ -95,10 +95,10 @@ def test_the_holder_votes_for_two_members_in_one_form(club: Town, platform: str)
         assert counted(person.says("vote 1 yes"))
     assert "4 for, 1 against" in await_result(club.secretary, 1, "Closed")
 
-    do(club.secretary, "item 3 now")  # the election is secret, and its form has two rankings
+    do(club.secretary, "item 3 now")  # the election is secret
     assert counted(holder.says("vote 2 Ana Ruiz"))
     for_dev, for_eli = open_proxy_form(holder)
-    answer = holder.fills(**{f"{for_dev}#b": "1", f"{for_eli}#b": "1", f"{for_eli}#a": "2"})
+    answer = holder.fills(**{for_dev: "b", for_eli: "b"})
 
     assert "You have voted for Dev Rao" in answer
     assert "You have voted for Eli Stone" in answer

@@ -34,7 +34,7 @@ def test_every_entry_is_an_intention_and_offers_commands() -> None:
         ),
         ("delegate", "remind me on Friday to sign the lease", "Personal reminders", ["home", "contact"]),
         ("delegate", "download the attendees as a spreadsheet", "cannot be exported", ["meeting", "people"]),
-        ("lead", "put Tom in training please", "the secretariat can add them", ["role", "join", "contact"]),
+        ("lead", "put Tom in training please", "The secretariat can add them", ["role", "join", "contact"]),
         ("lead", "I'd like to pass training on to Amina", "appoint a new lead", ["handover", "contact"]),
         ("lead", "can we close down our working group", "close or reopen", ["review", "contact"]),
         ("lead", "can we rename our working group", "name or purpose", ["contact"]),

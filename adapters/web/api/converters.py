@@ -315,7 +315,11 @@ def _convert_hands(count: HandCount) -> schemas.Hands:
 
 def _convert_headcount(headcount: Headcount) -> schemas.Headcount:
     return schemas.Headcount(
-        present=headcount.present, quorum=headcount.quorum, recorded_later=headcount.is_late
+        present=headcount.present,
+        represented=headcount.represented,
+        quorum=headcount.quorum,
+        has_quorum=not headcount.lacks_quorum,
+        recorded_later=headcount.is_late,
     )
 
 

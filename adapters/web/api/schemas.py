@@ -183,7 +183,9 @@ class Headcount(Shape):
     """How many voters were present when a decision was made in the room."""
 
     present: int
+    represented: int = Field(description="How many more voters had a proxy there.")
     quorum: int = Field(description="The number of voters who had to be present; 0 in a coalition.")
+    has_quorum: bool = Field(description="Whether there were enough. A club's proxies may count for that.")
     recorded_later: bool = Field(description="If true, `present` counts all who attended the meeting.")
 
 

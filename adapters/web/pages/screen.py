@@ -78,7 +78,10 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     ):
         panel = open_vote = None
     decision = _find_latest_decision(tx, meeting, item, open_vote, counted_vote) if hall else None
+    recent_results = list_recent_results(tx, meeting)
     if decision:
+        if counted_vote and counted_vote.result is Result.NO_QUORUM:  # the decision has taken its place
+            recent_results = [other for other in recent_results if other != counted_vote]
         panel = open_vote = counted_vote = None
     path = f"/votes/{panel['number']}" if panel else f"/meetings/{meeting.id}"
     url = visit.url + path
@@ -88,7 +91,7 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     # An open vote takes the place of the latest result.
     main_result = None if panel else counted_vote
     result = _build_result(tx, main_result, visit) if main_result else None
-    other_results = [other for other in list_recent_results(tx, meeting) if other != main_result]
+    other_results = [other for other in recent_results if other != main_result]
     return {
         "number": meeting.id,
         "title": visit.l10n.title(meeting),

@@ -70,11 +70,15 @@ class CheckInOverruled(CheckInRequest):
 
 
 def _list_check_in_buttons(ctx: RenderContext, meeting: Meeting) -> list[Button]:
-    l10n = ctx.l10n
-    number = str(meeting.id)
-    if not can_join_online(ctx.tx, meeting):
-        return [l10n.button("I am here", "attend", number, Presence.IN.value, style=Style.PRIMARY)]
+    labels = {Presence.IN: ctx.l10n.words("I am here")}
+    if can_join_online(ctx.tx, meeting):
+        labels[Presence.ONLINE] = ctx.l10n.words("I am online")
     return [
-        l10n.button("I am here", "attend", number, Presence.IN.value, style=Style.PRIMARY),
-        l10n.button("I am online", "attend", number, Presence.ONLINE.value),
+        Button(
+            label,
+            "attend",
+            (str(meeting.id), presence.value),
+            Style.PRIMARY if presence is Presence.IN else Style.NORMAL,
+        )
+        for presence, label in labels.items()
     ]

@@ -35,12 +35,13 @@ from bot.notifications.overtaken import mark_outdated
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.ports.viewed_store import in_common_view
-from bot.views import Card, Element, Strong, Style, Text
+from bot.views import Button, Card, Element, Strong, Style, Text
 from bot.votes.cards.backgrounds import render_papers
 from bot.votes.cards.ballots import render_options
 from bot.votes.cards.questions import describe_question
 from bot.votes.two_thirds import needs_two_thirds
 
+READ_NOTICE_COMMAND = "read-notice"
 MAX_NAMED_MEMBERS = 50
 
 
@@ -151,6 +152,11 @@ def render_notice_state(
     return lines
 
 
+def list_notice_buttons(meeting: Meeting, l10n: Localizer) -> list[Button]:
+    button = l10n.button("Read the notice", READ_NOTICE_COMMAND, str(meeting.id))
+    return [button] if meeting.notice_days else []
+
+
 def render_short_notice(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Text]:
     if not is_notice_short(meeting, tx.now):
         return []
@@ -180,4 +186,5 @@ class NoticeSent(Notification):
         return ctx.l10n.card(
             ctx.l10n.words("The notice of {meeting} has gone out", meeting=meeting),
             *render_notice_state(ctx.tx, meeting, ctx.l10n, can_send_email=ctx.has_mail_server),
+            *list_notice_buttons(meeting, ctx.l10n),
         )

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from contextlib import nullcontext
 from dataclasses import replace
 
-from bot.commands.command import Param, StoredValues, Takes
+from bot.commands.command import Effect, Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
@@ -19,13 +19,18 @@ from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import check_length
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.meetings import render_meeting_details
-from bot.meetings.cards.notices import render_notice, render_notice_state
+from bot.meetings.cards.notices import (
+    READ_NOTICE_COMMAND,
+    list_notice_buttons,
+    render_notice,
+    render_notice_state,
+)
 from bot.meetings.meeting_choice import ANY_MEETING_PARAM, require_coming_meeting, require_uncancelled_meeting
 from bot.meetings.planning import plan_meeting
 from bot.meetings.rescheduling import announce_changes
 from bot.minutes.versions import recheck_automatic_publishing
 from bot.requests import Reply
-from bot.views import Form, Strong
+from bot.views import Divider, Form, Strong
 
 router = Router()
 
@@ -207,5 +212,26 @@ def change_details(ctx: Context) -> Reply:
         "Saved",
         ctx.l10n.text("Your changes to {meeting} have been saved.", meeting=Strong(ctx.l10n.title(meeting))),
         *detail_lines,
+        *list_notice_buttons(meeting, ctx.l10n),
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )
+
+
+@router.command(
+    READ_NOTICE_COMMAND,
+    Action.ADMINISTER,
+    effect=Effect.READS,
+    hidden=True,
+    summary="Read the notice",
+    example="read-notice 1",
+    params=(replace(ANY_MEETING_PARAM, key=True),),
+)
+def read_notice(ctx: Context) -> Reply:
+    """Shows the notice as it was sent or would be now, so that a secretary can check it and post letters."""
+    meeting = require_uncancelled_meeting(ctx)
+    if not meeting.notice_days:
+        refusal = Refusal("{meeting} has no formal notice.", meeting=meeting)
+        raise refusal.offer("Edit meeting details", "change-meeting", str(meeting.id))
+    notice = render_notice(ctx.tx, meeting, ctx.l10n, ctx.url)
+    state = render_notice_state(ctx.tx, meeting, ctx.l10n, can_send_email=ctx.can_send_email)
+    return ctx.show(notice.title, *notice.body, Divider(), *state)

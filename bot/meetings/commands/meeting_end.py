@@ -18,6 +18,8 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.refusal import Refusal
+from bot.elections.cards.elections import name_election
+from bot.elections.timing import list_elections_on_agenda
 from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.minutes import list_awaited_votes
@@ -67,7 +69,7 @@ def end_meeting(ctx: Context) -> Reply:
 def _adjourn(ctx: Context, meeting: Meeting) -> None:
     """Ends the meeting and asks for confirmation. Without that, the changes are rolled back."""
     items = list_agenda_items(ctx.tx, meeting)
-    unreached = _render_unreached(ctx, meeting)
+    unreached = [*_render_unreached(ctx, meeting), *_render_unreached_elections(ctx, meeting)]
     _record_early_start(ctx, meeting)
     # Everything below starts from the earlier start, so that it does not count as rescheduling the meeting.
     meeting = read_meeting(ctx.tx, meeting.id)
@@ -136,6 +138,18 @@ def _render_unreached(ctx: Context, meeting: Meeting) -> list[Text]:
         ctx.l10n.count_text(
             "{count} agenda item has not been reached.", "{count} agenda items have not been reached.", count
         )
+    ]
+
+
+def _render_unreached_elections(ctx: Context, meeting: Meeting) -> list[Text]:
+    """Unlike a motion, an election that the meeting does not reach still opens by itself."""
+    elections = list_elections_on_agenda(ctx.tx, meeting.id) if ctx.tx.community.runs_itself else ()
+    return [
+        ctx.l10n.text(
+            "{election} has not been reached. Its vote will open after the meeting, for all voters.",
+            election=Strong(name_election(ctx.tx, election, ctx.l10n)),
+        )
+        for election in elections
     ]
 
 

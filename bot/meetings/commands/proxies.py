@@ -96,6 +96,12 @@ def _check_pair(ctx: Context, meeting: Meeting, giver: Member, holder: Member) -
         )
     if facts.find_given_proxy(tx, meeting.id, holder.id):
         raise Refusal("{person} has given a proxy too, and proxies cannot be passed on.", person=holder.name)
+    if facts.list_held_proxies(tx, meeting.id, giver.id):
+        raise Refusal(
+            "{person} holds a proxy, and proxies cannot be passed on.",
+            person=giver.name,
+            remedy="They must decline it first, so that its giver can choose someone else.",
+        ).offer("Proxies", "proxies", str(meeting.id))
     limit = tx.community.proxies.per_holder
     if sum(p.giver_id != giver.id for p in facts.list_held_proxies(tx, meeting.id, holder.id)) >= limit:
         raise Refusal(

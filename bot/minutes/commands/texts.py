@@ -104,13 +104,15 @@ def _list_passage_options(ctx: Context) -> list[tuple[str, str]]:
     return [(passage.key, passage.name) for passage in passages]
 
 
-def _add_attendance_and_chair_buttons(ctx: Context, form: Form) -> Form:
-    """Adds buttons to correct the attendance and the chair, unless the meeting is unknown or under way."""
+def _add_correction_buttons(ctx: Context, form: Form) -> Form:
+    """Adds buttons to correct attendance, chair and hours, unless the meeting is unknown or under way."""
     if not ctx.text("meeting") or is_under_way(open_editing(ctx).meeting, ctx.now):
         return form
     meeting = ctx.text("meeting")
     attendance = ctx.button("Correct attendance", "correct-attendance", meeting)
-    return replace(form, others=(attendance, ctx.button("Change who chaired", "change-meeting", meeting)))
+    chair = ctx.button("Change who chaired", "change-meeting", meeting)
+    hours = ctx.button("Correct start and end", "correct-hours", meeting)
+    return replace(form, others=(attendance, chair, hours))
 
 
 def _read_saved(ctx: Context) -> StoredValues | None:
@@ -124,7 +126,7 @@ def _read_saved(ctx: Context) -> StoredValues | None:
 
 def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
     if form := _build_selection_form(ctx, values):
-        return _add_attendance_and_chair_buttons(ctx, form)
+        return _add_correction_buttons(ctx, form)
     editing = open_editing(ctx)
     passage = editing.require_passage()
     outcome_rows = list(editors.list_outcome_rows(ctx.tx, passage, ctx.l10n))

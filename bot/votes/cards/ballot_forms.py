@@ -247,10 +247,11 @@ def build_choice_input(
     options = tuple(
         (o.key, name_option_with_letter(vote.rule, o.key, l10n.language)) for o in vote.rule.options
     )
-    match vote.rule.kind.ballot_form:
+    match BallotForm.ONE if vote.rule.is_choice_of_two else vote.rule.kind.ballot_form:
         case BallotForm.ONE:
             all_options = _add_abstention(vote, options, l10n)
-            return views.Choice(field, label, all_options, current_choice, optional=optional)
+            first_choice = current_choice.partition(">")[0]
+            return views.Choice(field, label, all_options, first_choice, optional=optional)
         case BallotForm.ANY:
             chosen_keys = tuple(key for key in current_choice.split("=") if key)
             hint = l10n.words("Choose as many as you like.")

@@ -81,7 +81,8 @@ def cast_proxy_ballots(ctx: Context) -> Reply:
     }
     number = format_stamped_number(vote)
     if not chosen_ids:
-        raise Refusal("You have not chosen anything yet.").offer("Try again", cards.FILL_COMMAND, number)
+        with blame_parameter(cards.FIELD_PREFIX + units[0].id):
+            raise Refusal("You have not chosen anything yet.").offer("Try again", cards.FILL_COMMAND, number)
     for unit in units:
         if unit.id in chosen_ids:
             facts = tx.casting.read_proxy_facts(vote, unit.id, ctx.member.id, ctx.identity.id)

@@ -16,6 +16,7 @@ KEEP_ALL_MEMBERS = """
 
 
 def upgrade() -> None:
-    column = sa.Column("asks_all_members", sa.Integer, nullable=False, server_default="0")
-    op.add_column("agenda_items", column)
-    op.execute(KEEP_ALL_MEMBERS)
+    op.add_column(
+        "agenda_items", sa.Column("asks_all_members", sa.Integer, nullable=False, server_default="0")
+    )
+    op.get_bind().execute(sa.text(KEEP_ALL_MEMBERS))

@@ -14,9 +14,8 @@ from bot.domain.votes.votes import Result
 from bot.facts.vote_figures import count_choices
 from bot.facts.votes import read_vote
 from tests.adapters.record.years import export_record
-from tests.released.versions import NEWEST, OLDER
+from tests.released.versions import NEWEST, OLDER, read_released
 from tests.rigs.makers import Makers
-from tests.rigs.server import ROOT
 
 COMMITS = (*OLDER[1:], NEWEST, "HEAD")
 """The first release had no verifier."""
@@ -75,14 +74,6 @@ def records(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Record]:
 @pytest.fixture(scope="session", autouse=True, params=["open", "secret"])
 def record(request: pytest.FixtureRequest, records: dict[str, Record]) -> Record:
     return records[request.param]
-
-
-def read_released(commit: str, path: str) -> str:
-    command = ["git", "show", f"{commit}:{path}"]
-    shown = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
-    if shown.returncode:
-        pytest.skip(f"This checkout has no history with the commit {commit}.")
-    return shown.stdout
 
 
 def test_it_names_the_giver_and_the_holder_of_each_proxy(record: Record) -> None:

@@ -11,9 +11,8 @@ from adapters.files import write_zip
 from bot.domain.votes.votes import Result
 from tests.adapters.record.years import export_record
 from tests.meetings.objecting import ReviewingClub
-from tests.released.versions import NEWEST, OLDER
+from tests.released.versions import NEWEST, OLDER, read_released
 from tests.rigs.makers import PEOPLE, Makers
-from tests.rigs.server import ROOT
 from tests.rigs.timely import Timely
 from tests.votes.versions import endorse_switched_version
 
@@ -81,15 +80,6 @@ def exported(
 ) -> Exported:
     """Every test asks for it, so the records exist before the browser's event loop runs."""
     return {"endorsement": endorsement, "entered_ballots": entered_ballots, "lapse": lapse}[request.param]
-
-
-def read_released(commit: str, path: str) -> str:
-    shown = subprocess.run(
-        ["git", "show", f"{commit}:{path}"], cwd=ROOT, capture_output=True, encoding="utf-8", check=False
-    )
-    if shown.returncode:
-        pytest.skip(f"This checkout has no history with the commit {commit}.")
-    return shown.stdout
 
 
 @pytest.mark.parametrize("commit", [*RELEASES, "HEAD"])

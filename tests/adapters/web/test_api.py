@@ -373,7 +373,7 @@ def test_a_call_for_all_members_has_its_place(site: Website) -> None:
 
 def test_a_decision_of_the_room_has_its_hands_and_its_outcome(site: Website) -> None:
     site.run(prepare_site)
-    headcount = Headcount(15, 13)
+    headcount = Headcount(11, 13, represented=4)
     count = HandCount(RaisedHands(4, 9, 2), Result.NOT_PASSED, 8, headcount)
 
     def record(tx: Transaction) -> int:
@@ -386,7 +386,13 @@ def test_a_decision_of_the_room_has_its_hands_and_its_outcome(site: Website) -> 
 
     assert (decision["outcome"], decision["worth"]) == ("not-passed", "shared-not-endorsed")
     assert decision["hands"] == {"yes": 4, "no": 9, "abstained": 2, "needs_two_thirds": False, "quorum": 8}
-    assert decision["headcount"] == {"present": 15, "quorum": 13, "recorded_later": False}
+    assert decision["headcount"] == {
+        "present": 11,
+        "represented": 4,
+        "quorum": 13,
+        "has_quorum": True,
+        "recorded_later": False,
+    }
 
 
 @pytest.mark.parametrize(("is_rejected", "outcome"), [(True, "not-passed"), (False, None)])

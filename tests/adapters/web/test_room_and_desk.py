@@ -62,7 +62,7 @@ def test_counted_hands_replace_the_result_of_a_motion_that_failed_by_phone(club:
     assert FAILED not in screen
 
 
-def test_a_failed_question_to_the_room_moves_below_the_hands_that_were_counted_since(club: Makers) -> None:
+def test_a_failed_question_to_the_room_gives_way_to_the_hands_that_were_counted_since(club: Makers) -> None:
     club.does("Sam", "ask the room “Sell it?”")
     club.does("Ana", "vote 2 yes")
     club.later(minutes=16)
@@ -70,7 +70,8 @@ def test_a_failed_question_to_the_room_moves_below_the_hands_that_were_counted_s
 
     screen = count_hands_and_read_screen(club)
 
-    assert HANDS in screen.partition(FAILED)[0]
+    assert HANDS in screen
+    assert FAILED not in screen
 
 
 def test_the_desk_ends_the_meeting_before_its_last_item(club: Makers) -> None:
