@@ -10,7 +10,7 @@ from bot.domain.expecting import expect
 from bot.domain.votes.votes import Result, Vote
 from bot.facts.votes import read_vote
 from bot.requests import Args, split_command
-from bot.views import Choice, Ranking
+from bot.views import Choice
 from tests.meetings.noting import read_answer
 from tests.rigs.makers import PEOPLE, Makers
 from tests.rigs.office import as_form, read_untouched
@@ -49,14 +49,13 @@ def read(club: Makers, number: int) -> Vote:
 
 
 def vote_as_proxy(club: Makers, holder: str, number: int, **labels: str) -> None:
-    """Chooses the option with this label for each giver. In a ranking, it gets the first place."""
+    """Chooses the option with this label for each giver."""
     form = as_form(club.asks(holder, *split_command(f"fill-proxies {number}")).view)
     values = read_untouched(form)
     for field, (giver, label) in zip(form.inputs, labels.items(), strict=True):
-        assert isinstance(field, Choice | Ranking)
+        assert isinstance(field, Choice)
         assert field.label == f"For {giver}"
-        key = next(key for key, text in field.options if text.endswith(label))
-        values |= {field.name: key} if isinstance(field, Choice) else {f"{field.name}#{key}": "1"}
+        values[field.name] = next(key for key, text in field.options if text.endswith(label))
     assert not club.asks(holder, form.command, Args.from_form(values)).refused
 
 

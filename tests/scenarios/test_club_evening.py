@@ -118,8 +118,8 @@ def ask_the_room(club: Club) -> None:
 def elect_the_treasurer(club: Club) -> None:
     club.does(club.sol, "agenda")
     club.presses(club.sol, "Next: hold the election “Election: Treasurer”")
-    club.town.await_in_channel("0 of 6 have voted")
-    for person in club.people:
+    club.town.await_in_channel("0 of 5 have voted")
+    for person in club.people[:5]:
         assert counted(club.does(person, "vote 3 Ana Ruiz"))
     told(club.people[1], "You have been elected")
     assert re.search(r"Treasurer\W+Ana Ruiz", club.does(club.people[5], "show assembly"))

@@ -11,6 +11,7 @@ from adapters.text.times import format_day_range, format_local_short_day
 from adapters.web.visits import Content, Visit
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState
+from bot.domain.meetings.notices import find_notice_time
 from bot.facts.briefing import find_briefing_time
 from bot.facts.meetings import find_phases, list_votes_held
 from bot.facts.minutes import read_minutes_state
@@ -118,8 +119,18 @@ def _list_milestones(tx: Transaction, meeting: Meeting, visit: Visit) -> list[_M
     if sign_up_starts_at and sign_up_starts_at <= tx.now:
         sign_up_starts_at = None
 
-    # Once the agenda is closed, the briefing is dated at that time.
-    if agenda_closing := tx.agenda.get_freeze(meeting.id):
+    invitation = _Milestone(
+        l10n.words("Sign-up"),
+        l10n.words("from {day}", day=format_dates(sign_up_starts_at)) if sign_up_starts_at else "",
+        is_done=sign_up_starts_at is None,
+    )
+
+    # A notice replaces the invitation. Without one, a closed agenda dates the briefing at its closing.
+    if notice_at := find_notice_time(meeting):
+        is_sent = meeting.notice_sent_at is not None
+        invitation = _Milestone(l10n.words("Notice"), format_dates(notice_at), is_done=is_sent)
+        briefing_at = find_briefing_time(tx, meeting)
+    elif agenda_closing := tx.agenda.get_freeze(meeting.id):
         briefing_at = agenda_closing.at
     else:
         # The briefing can be overdue as soon as the meeting is planned. Its stage is still not dated before
@@ -134,11 +145,7 @@ def _list_milestones(tx: Transaction, meeting: Meeting, visit: Visit) -> list[_M
 
     is_published = minutes is not None and read_minutes_state(tx, minutes) is MinutesState.PUBLISHED
     return [
-        _Milestone(
-            l10n.words("Sign-up"),
-            l10n.words("from {day}", day=format_dates(sign_up_starts_at)) if sign_up_starts_at else "",
-            is_done=sign_up_starts_at is None,
-        ),
+        invitation,
         _Milestone(
             l10n.words("Reports"),
             l10n.words("due {day}", day=format_dates(deadlines[Phase.PAPERS])),

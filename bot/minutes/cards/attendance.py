@@ -240,9 +240,8 @@ def render_participants(tx: Transaction, table: Table, edition: Edition, l10n: L
 def _describe_participant(tx: Transaction, row: Sequence[Spans], edition: Edition) -> Spans:
     """Returns the text for one row of the stored table, or nothing if this edition can name nobody in it."""
     _, organisation, people = row
-    if any(
-        isinstance(span, str) and span.strip() for span in people
-    ):  # a proxy, with words between the names
+    is_proxy = any(isinstance(span, str) and span.strip() for span in people)  # words between the names
+    if is_proxy:
         return fill_in_spans(tx, people) if edition is Edition.MEMBERS else ()
     names = join_current_names(tx, people) if edition is Edition.MEMBERS else ()
     if not plain(organisation):

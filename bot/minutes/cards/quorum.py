@@ -58,7 +58,7 @@ def _format_represented(gathering: Gathering, l10n: Localizer) -> str:
 def _describe_session(session: SessionCount | None, l10n: Localizer) -> Spans:
     """Describes whether a session met the quorum, and whether it lost it because people left early.
 
-    `present` counts everybody who came, `peak` the most who were there at the same time, and `remaining`
+    `total` counts everybody who came, `peak` the most who were there at the same time, and `remaining`
     those who stayed to the end.
     """
     if session is None:

@@ -101,3 +101,15 @@ def test_the_page_of_the_minutes_corrects_the_hours(club: Makers) -> None:
         sam.fills(form, "start", start="18:10", end="19:40")
 
         assert "Start: 18:10. End: 19:40" in sam.get("/notes/1").text
+
+
+def test_a_meetings_stages_have_its_notice_and_the_later_briefing(tmp_path: Path) -> None:
+    club = Makers(tmp_path)
+    club.does("Sam", "change-meeting 1 notice 21")
+    club.go_to(club.meeting.starts_at - timedelta(days=21))
+
+    with serve(club) as (_, sam):
+        page = sam.get("/meetings/1")
+
+        assert "Notice 17 Sept Reports due 4 Oct Briefing 5 Oct" in page.text
+        assert "The notice was sent" in sam.press(page, "Read the notice").text
