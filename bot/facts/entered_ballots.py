@@ -46,6 +46,7 @@ class EntryLimit:
 
     Their own ballots count as controlled by the secretaries, even before they are cast.
     """
+    entered_proxy_count: int = 0
 
     @property
     def candidates(self) -> frozenset[str]:
@@ -110,6 +111,7 @@ def read_entry_limit(tx: Transaction, vote: Vote, meeting: Meeting, secretary_id
         voted=voted,
         entered=frozenset(ballot.unit for ballot in ballots if ballot.is_recorded).union(proxies),
         secretaries=_list_secretaries(tx, vote, {secretary_id, *proxies.values()}) & eligible,
+        entered_proxy_count=len(proxies),
     )
 
 

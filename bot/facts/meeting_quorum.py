@@ -7,6 +7,8 @@ when the meeting began, and the members when it ended. In a club, each member is
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
+from datetime import datetime
+from itertools import zip_longest
 
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meeting_progress import MAX_OVERRUN
@@ -14,6 +16,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.proxies import Room, select_proxies
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import organisation_unit
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.votes.quorum import Gathering, MeetingQuorum, count_needed
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.hall import list_early_leavers
@@ -85,9 +88,10 @@ def count_quorum(tx: Transaction, meeting: Meeting) -> QuorumCount | None:
     proxies = list_minuted_proxies(tx, meeting.id)
     voter_ids = to_member_ids(tx, roll) if proxies else frozenset()
 
-    def gather(present: Collection[int]) -> Gathering:
+    def gather(present: Collection[int], since: datetime, until: datetime) -> Gathering:
+        valid = [p for p in proxies if p.given_at <= until and (p.ended_at is None or p.ended_at > since)]
         room = Room(voter_ids, to_member_ids(tx, present) if proxies else frozenset())
-        represented = len(select_proxies(proxies, room, rule.proxies).applying)
+        represented = len(select_proxies(valid, room, rule.proxies).applying)
         return Gathering(len(present), len(roll), needed, represented, rule.proxies.counts_for_quorum)
 
     sessions = [
@@ -102,21 +106,26 @@ def _count_session(
     meeting: Meeting,
     session: Session,
     marks: Sequence[Mark],
-    gather: Callable[[Collection[int]], Gathering],
+    gather: Callable[[Collection[int], datetime, datetime], Gathering],
 ) -> SessionCount:
-    """`gather` counts the given members, and those whom they represent."""
+    """`gather` counts the given members, and those whom they represent at some time in the given period."""
     session_marks = [mark for mark in marks if mark.session_id == session.id]
     present = list_present(session_marks)
     leavers = list_early_leavers(tx, meeting, session)
     arrived: set[int] = set()
     departed: set[int] = set()
-    peak = gather(frozenset())
-    for mark in session_marks:
+    peak = gather(frozenset(), tx.now, tx.now)
+    for mark, next_mark in zip_longest(session_marks, session_marks[1:]):
         if mark.organisation_id not in present:
             continue
         arrived.add(mark.organisation_id)
         # Somebody who came back is not among the leavers, and counts as present throughout.
         if mark.has_left and mark.organisation_id in leavers:
             departed.add(mark.organisation_id)
-        peak = max(peak, gather(arrived - departed), key=lambda one: (one.counted, one.present))
-    return SessionCount(total=gather(present), peak=peak, remaining=gather(present - leavers))
+        gathering = gather(arrived - departed, mark.at, next_mark.at if next_mark else tx.now)
+        peak = max(peak, gathering, key=lambda one: (one.counted, one.present))
+    return SessionCount(
+        total=gather(present, BEGINNING_OF_TIME, tx.now),
+        peak=peak,
+        remaining=gather(present - leavers, BEGINNING_OF_TIME, tx.now),
+    )

@@ -16,11 +16,8 @@ from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.hall import list_present_now
 from bot.facts.lookalikes import has_account
 from bot.facts.meetings import find_current_meeting
+from bot.facts.usage import allows_proxies
 from bot.ports import Transaction
-
-
-def allows_proxies(tx: Transaction) -> bool:
-    return tx.community.proxies.per_holder > 0
 
 
 def list_current_proxies(tx: Transaction, meeting_id: int) -> list[Proxy]:

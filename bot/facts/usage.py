@@ -51,6 +51,10 @@ def elects_officers(tx: Transaction) -> bool:
     return tx.community.is_club
 
 
+def allows_proxies(tx: Transaction) -> bool:
+    return tx.community.proxies.per_holder > 0
+
+
 def shows_verification_codes(tx: Transaction) -> bool:
     """Whether votes and minutes show their verification codes and fingerprints.
 
@@ -66,6 +70,7 @@ _COMMANDS_BY_FEATURE: Mapping[Callable[[Transaction], bool], tuple[str, ...]] = 
     uses_seats: ("seat", "vacate", "offer"),
     uses_mandates: ("mandate", "amend", "adopt"),
     elects_officers: ("elect",),
+    allows_proxies: ("proxy", "proxies", "enter-proxy"),
 }
 """The commands of each feature. They always work when typed, so that a club can begin to use the feature."""
 _FEATURE_BY_COMMAND = {name: is_used for is_used, names in _COMMANDS_BY_FEATURE.items() for name in names}

@@ -2,7 +2,7 @@
 
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.notices import find_notice_time, is_notice_short
+from bot.domain.meetings.notices import find_notice_time, has_moved_since_notice, is_notice_short
 from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import read_meeting
 from bot.facts.notices import digest_business
@@ -15,7 +15,7 @@ from bot.ports.timers import TimerKind
 
 
 def plan_notice(tx: Transaction, meeting: Meeting) -> None:
-    """Sets the timer of a meeting's notice. If a move has shortened a sent one, the secretaries are told."""
+    """Sets the timer of a meeting's notice. After a move, the secretaries are told of a sent one."""
     due_at = find_notice_time(meeting)
     if due_at is None or meeting.dropped_at or meeting.starts_at <= tx.now:
         return
@@ -25,7 +25,7 @@ def plan_notice(tx: Transaction, meeting: Meeting) -> None:
         tx.timers.set(
             Key.MEETING.of(meeting.id, "notice", due_at), TimerKind.MEETING_NOTICE, meeting.id, due_at
         )
-    elif is_notice_short(meeting, tx.now):
+    elif is_notice_short(meeting, tx.now) or has_moved_since_notice(meeting):
         _tell_secretaries(tx, meeting)
 
 
@@ -45,7 +45,7 @@ def send_notice_if_due(tx: Transaction, meeting_id: int) -> None:
     for item in list_agenda_items(tx, meeting):
         if not item.is_pending:
             tx.agenda.change(item.id, notice_digest=digest_business(tx, item))
-    tx.meetings.mark_notice_sent(meeting.id)
+    tx.meetings.mark_notice_sent(meeting)
     tx.log.append("notice-sent", Key.MEETING.of(meeting.id), {"days": meeting.notice_days})
     key = join_key(MeetingNotice.name, meeting.id)
     MeetingNotice(meeting.id).send(tx, list_community_member_ids(tx), key=key, deadline=meeting.starts_at)

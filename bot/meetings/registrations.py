@@ -7,13 +7,16 @@ up. It stays signed up if they decline later, unless that person is a member in 
 
 from bot.commands.context import Context
 from bot.domain.expecting import expect
-from bot.domain.keys import Key
+from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts.organisations import list_related_organisations
+from bot.facts.proxies import list_held_proxies
+from bot.facts.usage import allows_proxies
 from bot.meetings.announcements import brief_after_sign_up
+from bot.meetings.cards.proxies import ProxyHolderAbsent
 
 REGISTERED_EVENT = "registered"
 
@@ -85,6 +88,10 @@ def register_organisation(
         how=attendance.value,
         **payload,
     )
+    if attendance is Attendance.NO and organisation.person_id and allows_proxies(ctx.tx):
+        for proxy in list_held_proxies(ctx.tx, meeting.id, organisation.person_id):
+            key = join_key(ProxyHolderAbsent.name, proxy.id)
+            ProxyHolderAbsent(proxy.id).send(ctx.tx, [proxy.giver_id], key=key)
 
 
 def list_voter_ids(ctx: Context, organisation: Organisation) -> list[int]:

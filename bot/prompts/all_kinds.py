@@ -52,7 +52,7 @@ from bot.meetings.cards.check_ins import CheckInAsked, CheckInOverruled
 from bot.meetings.cards.declined_items import ItemDeclined
 from bot.meetings.cards.missing import MissingItemsReminder
 from bot.meetings.cards.notices import MeetingNotice, NoticeSent
-from bot.meetings.cards.proxies import ProxyEnded, ProxyGiven
+from bot.meetings.cards.proxies import ProxyEnded, ProxyGiven, ProxyHolderAbsent
 from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes
 from bot.meetings.cards.routine import FinalResultsNotice, PublishMinutesNotice
 from bot.meetings.changes import (
@@ -230,6 +230,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     NomineeAnswered,
     NoticeSent,
     ProxyEnded,
+    ProxyHolderAbsent,
     ProxyGiven,
     ObjectionRaised,
     ObjectionStands,

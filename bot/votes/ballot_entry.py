@@ -76,6 +76,12 @@ def _build_limit_refusal(vote: Vote, limit: EntryLimit) -> Refusal:
             "Anyone you marked as present after the vote opened will be counted once they check in or vote.",
             count=limit.headcount,
         )
+    elif limit.entered_proxy_count:
+        remedy = phrase(
+            "Members counted as present: {count}. "
+            "Entered proxies count towards this limit too, until their givers confirm them.",
+            count=limit.headcount,
+        )
     else:
         remedy = phrase("Members counted as present: {count}.", count=limit.headcount)
     return Refusal(

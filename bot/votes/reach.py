@@ -16,7 +16,9 @@ from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts.channels import list_members_outside_channels
+from bot.facts.item_votes import fit_profile
 from bot.facts.prompts import NEWS_LIFETIME
+from bot.facts.proxies import find_profile_representation, map_lasting_proxies
 from bot.facts.votes import list_asked_member_ids
 from bot.notifications.audience import list_group_member_ids
 from bot.notifications.reach import Reach, find_reach, list_channel_names, render_reach
@@ -29,7 +31,7 @@ from bot.votes.cards.drafts import calculate_draft_deadline, opens_later
 from bot.votes.group_notices import GroupVoteOpened
 from bot.votes.notifying import find_minutes_sender
 from bot.votes.opening import choose_meeting_id
-from bot.votes.reminders import VoteOpened, VoteReminder, list_session_attendees
+from bot.votes.reminders import VoteOpened, VoteReminder, list_awake_voters
 
 
 class Opener(Protocol):
@@ -72,7 +74,7 @@ def find_vote_reach(opener: Opener, vote: Vote, units: Sequence[Unit] | None = N
     tx = opener.tx
     voter_ids = list_asked_member_ids(tx, vote, units)
     other_ids = list_group_member_ids(tx, vote.group_id) - voter_ids
-    request_reach = _find_request_reach(opener, vote, voter_ids)
+    request_reach = _find_request_reach(opener, vote, units, voter_ids - _list_represented_ids(tx, vote))
     notice_reach = _find_notice_reach(opener, vote, other_ids)
     timely_notices = {reader: at for reader, at in notice_reach.arrival_times.items() if at < vote.closes_at}
     arrivals = {**request_reach.arrival_times, **timely_notices}
@@ -90,7 +92,18 @@ def find_vote_reach(opener: Opener, vote: Vote, units: Sequence[Unit] | None = N
     )
 
 
-def _find_request_reach(opener: Opener, vote: Vote, voter_ids: set[int]) -> Reach:
+def _list_represented_ids(tx: Transaction, vote: Vote) -> set[int]:
+    """Returns the ids of the voters who get no request, because the holder of their proxy does."""
+    if vote.opened_at:
+        return {proxy.giver_id for proxy in map_lasting_proxies(tx, vote).values()}
+    profile = tx.community.find_profile(vote.rule.profile)
+    applying = find_profile_representation(tx, fit_profile(tx, vote, profile)).applying if profile else ()
+    return {proxy.giver_id for proxy in applying}
+
+
+def _find_request_reach(
+    opener: Opener, vote: Vote, units: Sequence[Unit] | None, voter_ids: set[int]
+) -> Reach:
     is_consensus = vote.rule.kind is Kind.CONSENSUS
     # A consensus call always asks for objections. `VoteOpened` is only sent if the community file has a rule
     # for `VoteReminder` at the opening.
@@ -104,7 +117,7 @@ def _find_request_reach(opener: Opener, vote: Vote, voter_ids: set[int]) -> Reac
         can_send_email=opener.can_send_email,
         # If the vote reviews minutes, the member who sent them out gets no request.
         sender_id=find_minutes_sender(opener.tx, vote),
-        awake=list_session_attendees(opener.tx, vote.meeting_id),  # they get the request at any hour
+        awake=list_awake_voters(opener.tx, vote, units),
     )
 
 

@@ -5,9 +5,10 @@ its delegate or alternate has voted. After that, `render_expired` turns the requ
 and later of the result.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from datetime import datetime
 
+from bot.domain.expecting import expect
 from bot.domain.profiles import Kind, Secrecy
 from bot.domain.prompts.prompts import (
     BEGINNING_OF_TIME,
@@ -21,6 +22,7 @@ from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import COUNTED_STATES, Unit, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.hall import is_show_of_hands
+from bot.facts.item_votes import choose_room_minutes
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.facts.proxies import map_lasting_proxies
 from bot.notifications.audience import Recipient
@@ -95,7 +97,8 @@ class BallotRequest(VoteNotice):
     @classmethod
     def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
         """Returns the ids of those who get the request at any hour, because their meeting is in session."""
-        return list_vote_session_attendees(tx, subject_id)
+        vote = tx.votes.get(subject_id)
+        return list_awake_voters(tx, vote) if vote else ()
 
     def _name_organisation(self, tx: Transaction) -> str:
         """Returns the name of the organisation that is asked to vote, or "" if people vote for themselves."""
@@ -219,20 +222,18 @@ def find_last_extension(tx: Transaction, vote: Vote) -> datetime:
     return max((step.at for step in facts.list_extensions(tx, vote)), default=BEGINNING_OF_TIME)
 
 
-def list_vote_session_attendees(tx: Transaction, vote_id: int) -> Collection[int]:
-    """Returns the ids of the attendees of the vote's meeting, if a session is running or about to begin."""
-    vote = tx.votes.get(vote_id)
-    return list_session_attendees(tx, vote.meeting_id if vote else None)
+def list_awake_voters(tx: Transaction, vote: Vote, units: Sequence[Unit] | None = None) -> Collection[int]:
+    """Returns the ids of those who are asked to vote at any hour, because the vote's meeting is in session.
 
-
-def list_session_attendees(tx: Transaction, meeting_id: int | None) -> Collection[int]:
-    """Returns the ids of the meeting's attendees, if one of its sessions is running or about to begin."""
-    if meeting_id is None:
+    These are its attendees. If the meeting can end the vote early, so are the voters at home. A draft has no
+    roll yet, so its `units` must be given.
+    """
+    sessions = tx.sessions.of_meeting(vote.meeting_id) if vote.meeting_id else ()
+    if not any(session.is_open_for_check_in(tx.now) for session in sessions):
         return ()
-    is_in_session = any(
-        session.is_open_for_check_in(tx.now) for session in tx.sessions.of_meeting(meeting_id)
-    )
-    return list_attendees(tx, read_meeting(tx, meeting_id)) if is_in_session else ()
+    attendee_ids = set(list_attendees(tx, read_meeting(tx, expect(vote.meeting_id))))
+    can_end_early = vote.rule.room_minutes if vote.opened_at else choose_room_minutes(tx, vote)
+    return attendee_ids | facts.list_asked_member_ids(tx, vote, units) if can_end_early else attendee_ids
 
 
 def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> Card | None:

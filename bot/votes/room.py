@@ -12,7 +12,7 @@ from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Mark, find_overruled_check_ins
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Profile, Roll
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.refusal import Phrase, Refusal, phrase
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.votes import Unit, Vote
@@ -114,12 +114,19 @@ def _explain_missing_quorum(tx: Transaction, draft: Vote, meeting: Meeting, atte
     return refusal
 
 
+def describe_missing_quorum(gathering: Gathering) -> Phrase:
+    numbers = {"here": gathering.counted, "needed": gathering.needed}
+    if gathering.counted > gathering.present:
+        return phrase(
+            "Too few members are present or represented ({here} of the {needed} needed).", **numbers
+        )
+    return phrase("Too few members are marked as present ({here} of the {needed} needed).", **numbers)
+
+
 def build_quorum_refusal(meeting: Meeting, gathering: Gathering) -> Refusal:
-    return QuorumMissing(
-        "Too few members are marked as present ({here} of the {needed} needed).",
-        here=gathering.counted,
-        needed=gathering.needed,
-    ).offer("Take attendance", "attendance", str(meeting.id))
+    reason = describe_missing_quorum(gathering)
+    refusal = QuorumMissing(reason.message, **reason.values)
+    return refusal.offer("Take attendance", "attendance", str(meeting.id))
 
 
 def build_waiting_key(draft: Vote) -> str:

@@ -44,6 +44,7 @@ meetings = table(
     Column("own_title", Text),
     Column("notice_days", Integer),
     optional_instant_column("notice_sent_at"),
+    optional_instant_column("notified_start"),
     optional_instant_column("minuted_start"),
     optional_instant_column("minuted_end"),
     UniqueConstraint("key"),

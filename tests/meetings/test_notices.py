@@ -87,7 +87,7 @@ def test_the_secretary_sees_who_needs_a_letter(club: Makers) -> None:
 
 def test_the_minutes_give_its_date_and_mark_later_business(club: Makers) -> None:
     reach(club, NOTICE_AT)
-    club.does("Sam", "redraft 1 “Rule 7 shall read: no bonfires”")
+    assert "The minutes will say so" in club.reads("Sam", "redraft 1 “Rule 7 shall read: no bonfires”")
     club.does("Sam", "item “Dogs” at 2")
     notice = repr(club.shows("Ana", "meeting-notice", 2, read(club).starts_at))
     assert "changed since the notice" in notice
@@ -127,6 +127,22 @@ def test_a_move_or_an_outage_never_shortens_it_silently(club: Makers) -> None:
     assert "days given: 19, days required: 21" in club.told("Sam")
 
     assert "days given: 12" in club.reads("Sam", "meeting 2 date 2026-11-05 18:00")
+
+
+@pytest.mark.parametrize(("day", "is_short"), [("2026-11-19", False), ("2026-11-05", True)])
+def test_a_move_after_it_is_in_the_minutes_and_the_secretary_is_told(
+    club: Makers, day: str, is_short: bool
+) -> None:
+    reach(club, NOTICE_AT + timedelta(days=1))
+
+    club.does("Sam", f"meeting 2 date {day} 18:00")
+
+    club.later(minutes=5)
+    assert "The meeting has been moved" in club.told("Sam")
+    reach(club, read(club).ends_at + timedelta(hours=2))
+    minutes = read_answer(club, "read-minutes 2", "Sam")
+    assert "rescheduled; the notice was for 12 November 2026." in minutes
+    assert ("Days of notice required: 21." in minutes) is is_short
 
 
 def test_nobody_loses_their_vote_between_the_notice_and_the_end_of_its_meeting(club: Makers) -> None:

@@ -261,7 +261,7 @@ def test_the_minutes_count_and_list_them_whatever_the_settings_say_later(club: M
     minutes = read_answer(club, "read-minutes 1", "Sam")
 
     assert "It was met, with 3 present, 2 represented." in minutes
-    assert "Ana for Eli, Ben for Dev (entered by Sam)" in minutes
+    assert "Ana for Eli, Ben for Dev (entered by Sam, confirmed)" in minutes
     assert "no longer be changed" in repr(club.asks("Eli", *split_command("end-proxy 1")))
 
 
@@ -282,3 +282,56 @@ def test_stored_hands_keep_the_headcount_that_earlier_releases_read() -> None:
 
     assert json.loads(hands.to_json())["headcount"].keys() == {"present", "quorum", "is_late"}
     assert HandCount.from_json(hands.to_json()) == hands
+
+
+@pytest.mark.parametrize("line", ["I give my proxy to Ana", "can someone vote for me?", "who has my proxy?"])
+def test_a_sentence_about_proxies_leads_to_them(club: Makers, line: str) -> None:
+    card = club.chats("Eli", line)
+
+    assert "not available" not in card.title
+    assert {"proxy", "proxies"} & {button.command for button in card.buttons}
+
+
+def test_a_giver_is_told_that_her_holder_cannot_come(club: Makers) -> None:
+    club.does("Eli", "proxy Ana")
+
+    assert "[proxy " not in club.reads("Ana", "attend 1 no")
+
+    club.later(minutes=5)
+    assert "applies only if its holder is present" in club.told("Eli")
+
+
+def test_the_preview_does_not_count_a_giver_among_those_who_are_notified(club: Makers) -> None:
+    club.does("Eli", "proxy Ana")
+    club.now = club.meeting.starts_at
+    club.does("Sam", "item 1 now")
+    club.does("Sam", f"attendance 1 {ROOM} in")
+
+    assert "4 people will be notified" in club.reads("Sam", "ask the room “Sell the tent?”")
+
+
+def test_the_minutes_count_no_proxy_together_with_somebody_who_came_after_its_end(club: Makers) -> None:
+    club.does("Eli", "proxy Ana")
+    hold_vote(club)
+    club.later(minutes=1)
+    club.does("Eli", "end-proxy 1")
+    club.later(minutes=1)
+    club.does("Dev", "attend 1 in")
+    club.later(hours=9)
+
+    minutes = read_answer(club, "read-minutes 1", "Sam")
+
+    assert "It was met, with 5 present." in minutes
+    assert "Ana for Eli (ended during the meeting)" in minutes
+
+
+def test_the_warning_says_if_a_proxy_would_fail_only_in_a_secret_vote(club: Makers) -> None:
+    club.does("Sam", "invite Len")
+    club.does("Sam", "enter-proxy Len to Ana")
+    club.does("Sam", "enter-proxy Eli to Ben")
+    club.now = club.meeting.starts_at
+
+    answer = club.reads("Sam", f"attendance 1 {ROOM}, Dev, Len in")
+
+    assert "would not count in a secret vote: Eli." in answer
+    assert "at the moment" not in answer

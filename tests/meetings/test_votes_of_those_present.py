@@ -139,6 +139,17 @@ def test_an_election_waits_for_the_quorum_too(tmp_path: Path) -> None:
         assert len(club.votes(election)[0].rule.units) == 4
 
 
+def test_a_vote_that_the_meeting_can_end_asks_those_at_home_at_once(club: Makers) -> None:
+    club.confirms("Sam", "ask-all-members 1")
+    club.does("Eli", "quiet 12:00 to 08:00")
+    begin(club, QUORUM)
+
+    reach_item(club)
+
+    club.later(minutes=1)
+    assert any("Sell the tent?" in title for title in club.headlines("Eli")[-1:])
+
+
 def test_an_election_can_ask_all_members_before_it_has_a_draft(tmp_path: Path) -> None:
     with Makers(tmp_path) as club:
         election = club.call("Treasurer", "Ana", "Ben", when=1)

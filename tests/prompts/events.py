@@ -281,6 +281,10 @@ class World:
     def proxy(self) -> int:
         return self.tx.proxies.add(self.meeting.id, self.ben.id, self.ana.id).id
 
+    def lose_holder(self) -> int:
+        self.tx.sign_ups.set_answer(self.meeting.id, self.home.id, Attendance.NO, self.ben.id)
+        return self.tx.proxies.add(self.meeting.id, self.ana.id, self.ben.id).id
+
     def lose_vote(self) -> int:
         self.tx.organisations.set_vote(self.home.id, votes=True, ends_at=self.tx.now + DAY)
         return 0
@@ -549,6 +553,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "awaits-quorum": World.lack_quorum,
     "proxy-given": World.proxy,
     "proxy-ended": World.proxy,
+    "proxy-holder-absent": World.lose_holder,
     "voting-right": World.lose_vote,
     "open-at-move": lambda w: (w.vote(VoteState.OPEN), w.move())[1],
     "note": World.past_note,

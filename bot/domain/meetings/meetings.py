@@ -56,6 +56,8 @@ class Meeting:
     notice_days: int = 0
     """How many days before it its formal notice is due, or 0 if it has none."""
     notice_sent_at: datetime | None = None
+    notified_start: datetime | None = None
+    """The start that the notice gave."""
     minuted_start: datetime | None = None
     """When it began, if a secretary has entered that for the minutes."""
     minuted_end: datetime | None = None

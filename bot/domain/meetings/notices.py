@@ -4,6 +4,7 @@ from datetime import datetime, time, timedelta
 
 from bot.domain.instants import add_in_local_time, from_local, to_local
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 
 MAX_NOTICE_DAYS = 90
 NOTICE_TIME = time(8)
@@ -31,3 +32,8 @@ def count_notice_days(meeting: Meeting, now: datetime) -> int:
 
 def is_notice_short(meeting: Meeting, now: datetime) -> bool:
     return count_notice_days(meeting, now) < meeting.notice_days
+
+
+def has_moved_since_notice(meeting: Meeting) -> bool:
+    """Whether the notice gave another start. A meeting that begins during its check-in has not moved."""
+    return abs((meeting.notified_start or meeting.starts_at) - meeting.starts_at) > CHECK_IN_WINDOW

@@ -72,6 +72,7 @@ POST_UPDATE_OFFER = Offer(gettext_noop("Post as update"), "preview-update", "{te
 _REGULAR_MEETINGS = Offer(gettext_noop("Regular meetings"), "set-meetings")
 _WRITE = Offer(gettext_noop("Write an update"), "update")
 _REPORT = Offer(gettext_noop("Report from {group}"), "report", "{group}")
+_PROXIES = Offer(gettext_noop("Proxies"), "proxies")
 _CALLS = Offer(gettext_noop("See calls"), "calls")
 _OUTPUTS = Offer(gettext_noop("Outputs"), "outputs")
 _BRIEFING = Offer(gettext_noop("Read the briefing"), "briefing")
@@ -380,7 +381,9 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
             is_proposable=True,
         ),
         Offer(gettext_noop("Appoint alternate"), "delegate", "alternate"),
+        _PROXIES,
     ),
+    "proxy": (_PROXIES,),
     "invite": (Offer(gettext_noop("Invite a person"), "invite"),),
     "invitations": (Offer(gettext_noop("Invite everyone"), "invitations"),),
     "handover": (Offer(gettext_noop("Handover sheet"), "handover"),),
@@ -450,7 +453,6 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(gettext_noop("Make an announcement"), "announce"),
     ),
     # `impossible.py` answers these
-    "proxy": (),
     "secrecy": (),
     "own reminder": (),
     "export people": (Offer(gettext_noop("Download list"), "web", "people.xlsx", action=Action.ADMINISTER),),

@@ -20,7 +20,7 @@ def _list_limits(ctx: Context) -> list[tuple[str, str]]:
     labels[SUGGESTED_PROXIES_PER_HOLDER] = ctx.l10n.words(
         "{number} (suggested)", number=SUGGESTED_PROXIES_PER_HOLDER
     )
-    return [("0", ctx.l10n.words("No proxies")), *((str(number), label) for number, label in labels.items())]
+    return [*((str(number), label) for number, label in labels.items()), ("0", ctx.l10n.words("No proxies"))]
 
 
 _PARAMS = {

@@ -3,9 +3,15 @@
 from collections.abc import Iterator
 
 from bot.domain.backgrounds import Background, BackgroundSubject
+from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.notices import count_notice_days, find_notice_time, is_notice_short
+from bot.domain.meetings.notices import (
+    count_notice_days,
+    find_notice_time,
+    has_moved_since_notice,
+    is_notice_short,
+)
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.spelling import fold_text
@@ -15,7 +21,7 @@ from bot.facts.addresses import is_reachable
 from bot.facts.agenda import list_agenda_items, read_background
 from bot.facts.meetings import read_meeting
 from bot.facts.notices import NOTICE_KIND, is_as_notified
-from bot.facts.proxies import allows_proxies
+from bot.facts.usage import allows_proxies
 from bot.facts.votes import read_vote
 from bot.files.cards import render_files
 from bot.meetings.cards.sign_ups import render_registration
@@ -56,10 +62,18 @@ def render_notice(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) 
     return l10n.card(
         l10n.words("Notice: {meeting}", meeting=meeting),
         describe_when_and_where(tx, meeting, l10n),
+        *_render_move(meeting, l10n),
         *(line for item in listed for line in _render_business(tx, item, l10n, url)),
         *_render_attachments(introduction, l10n, url),
         l10n.text("If you cannot come, another member can vote for you.") if allows_proxies(tx) else None,
     )
+
+
+def _render_move(meeting: Meeting, l10n: Localizer) -> list[Text]:
+    if not has_moved_since_notice(meeting):
+        return []
+    at = expect(meeting.notified_start)
+    return [l10n.text("The meeting has been moved. The notice gave {at}.", Style.NOTICE, at=at)]
 
 
 def _render_business(tx: Transaction, item: Item, l10n: Localizer, url: str) -> Iterator[Element]:
@@ -139,7 +153,7 @@ def render_notice_state(
         lines = [l10n.text("The notice was sent {at}.", at=at)]
     else:
         lines = [l10n.text("The agenda will close and the notice will be sent {at}.", at=max(at, tx.now))]
-    lines += render_short_notice(tx, meeting, l10n)
+    lines += (*_render_move(meeting, l10n), *render_short_notice(tx, meeting, l10n))
     if names := [member.name for member in list_unnotifiable(tx, can_send_email=can_send_email)]:
         listed = l10n.join_some(names[:MAX_NAMED_MEMBERS], len(names))
         lines.append(

@@ -234,4 +234,6 @@ def read_notice(ctx: Context) -> Reply:
         raise refusal.offer("Edit meeting details", "change-meeting", str(meeting.id))
     notice = render_notice(ctx.tx, meeting, ctx.l10n, ctx.url)
     state = render_notice_state(ctx.tx, meeting, ctx.l10n, can_send_email=ctx.can_send_email)
-    return ctx.show(notice.title, *notice.body, Divider(), *state)
+    return ctx.show(
+        notice.title, *notice.body, Divider(), *(line for line in state if line not in notice.body)
+    )

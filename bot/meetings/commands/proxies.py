@@ -22,6 +22,7 @@ from bot.domain.spelling import fold_text
 from bot.facts import proxies as facts
 from bot.facts.lookalikes import has_account
 from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.facts.usage import allows_proxies
 from bot.meetings.cards import proxies as cards
 from bot.meetings.cards.meetings import render_meeting_line
 from bot.meetings.commands.agenda_items import AT_MEETING_PARAM
@@ -35,13 +36,21 @@ MAX_REMOVAL_BUTTONS = 10
 """How many of the latest entered proxies the list lets a secretary remove."""
 
 
-def _list_voter_options(ctx: Context) -> list[tuple[str, str]]:
+def _list_voters(ctx: Context) -> list[Member]:
     voters = ctx.tx.people.list_by_ids(facts.list_voter_ids(ctx.tx))
-    return [(f"#{member.id}", member.name) for member in sorted(voters, key=lambda m: fold_text(m.name))]
+    return sorted(voters, key=lambda member: fold_text(member.name))
 
 
-def _list_other_voter_options(ctx: Context) -> list[tuple[str, str]]:
-    return [option for option in _list_voter_options(ctx) if option[0] != f"#{ctx.member.id}"]
+def _list_voter_options(ctx: Context) -> list[tuple[str, str]]:
+    return [(f"#{member.id}", member.name) for member in _list_voters(ctx)]
+
+
+def _list_holder_options(ctx: Context) -> list[tuple[str, str]]:
+    return [(f"#{member.id}", member.name) for member in _list_voters(ctx) if has_account(ctx.tx, member)]
+
+
+def _list_other_holder_options(ctx: Context) -> list[tuple[str, str]]:
+    return [option for option in _list_holder_options(ctx) if option[0] != f"#{ctx.member.id}"]
 
 
 _MEETING_PARAM = replace(AT_MEETING_PARAM, key=True, is_subject=True)
@@ -67,7 +76,7 @@ def _require_proxies(ctx: Context) -> Meeting:
         raise Refusal(
             "This community has no proxies.", remedy="An organisation can appoint an alternate instead."
         )
-    if not facts.allows_proxies(ctx.tx):
+    if not allows_proxies(ctx.tx):
         refusal = Refusal(
             "This community has no proxies.", remedy="A secretary can allow them in the settings."
         )
@@ -171,7 +180,7 @@ def _show_own(ctx: Context, title: str, meeting: Meeting) -> Reply:
     summary="Let another member vote for you at a meeting",
     example="proxy “Ana Reyes”",
     params=(
-        Param("person", Takes.PERSON, "Who will vote for you?", options=_list_other_voter_options),
+        Param("person", Takes.PERSON, "Who will vote for you?", options=_list_other_holder_options),
         _MEETING_PARAM,
     ),
     title="Choose a proxy",
@@ -196,7 +205,7 @@ def give_proxy(ctx: Context) -> Reply:
     example="enter-proxy “Len Foley” to “Ana Reyes”",
     params=(
         Param("giver", Takes.PERSON, "Who has signed the form?", options=_list_voter_options),
-        Param("person", Takes.PERSON, "Who will vote for them?", keyword="to", options=_list_voter_options),
+        Param("person", Takes.PERSON, "Who will vote for them?", keyword="to", options=_list_holder_options),
         _MEETING_PARAM,
     ),
     title="Enter a proxy",
@@ -296,6 +305,15 @@ def end_proxy(ctx: Context) -> Reply:
     )
 
 
+def _require_list(ctx: Context) -> Meeting:
+    """Returns the meeting. Its proxies can still be read after the club has stopped allowing them."""
+    ctx.authorise_command()
+    meeting = _find_meeting(ctx)
+    if not (allows_proxies(ctx.tx) or cards.render_proxies(ctx.tx, meeting, ctx.l10n)):
+        _require_proxies(ctx)
+    return meeting
+
+
 @router.command(
     "proxies",
     Action.SEE,
@@ -303,14 +321,13 @@ def end_proxy(ctx: Context) -> Reply:
     summary="See who votes for whom at a meeting",
     example="proxies",
     params=(replace(MEETING_PARAM, optional=True),),
+    requires=_require_list,
 )
 def list_proxies(ctx: Context) -> Reply:
     tx = ctx.tx
     l10n = ctx.l10n
-    meeting = _find_meeting(ctx)
+    meeting = _require_list(ctx)
     proxies = cards.render_proxies(tx, meeting, l10n)
-    if not proxies and not facts.allows_proxies(tx):
-        _require_proxies(ctx)
     own_proxies = cards.render_own_proxies(tx, meeting, ctx.member, l10n)
     choose = ctx.button("Choose a proxy", cards.GIVE_COMMAND, "at", str(meeting.id), form=True)
     return ctx.show(

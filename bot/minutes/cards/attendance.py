@@ -182,14 +182,21 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
 
 def _describe_proxy(proxy: Proxy, l10n: Localizer) -> Spans:
     giver, holder = map(build_members_only_span, (proxy.giver_id, proxy.holder_id))
-    if proxy.secretary_id is None:
-        return l10n.minutes.say("{holder} for {giver}", holder=holder, giver=giver)
-    return l10n.minutes.say(
-        "{holder} for {giver} (entered by {secretary})",
-        holder=holder,
-        giver=giver,
-        secretary=build_members_only_span(proxy.secretary_id),
-    )
+    secretary = build_members_only_span(proxy.secretary_id) if proxy.secretary_id else None
+    if secretary is None:
+        spans = l10n.minutes.say("{holder} for {giver}", holder=holder, giver=giver)
+    elif proxy.is_entered:
+        spans = l10n.minutes.say(
+            "{holder} for {giver} (entered by {secretary})", holder=holder, giver=giver, secretary=secretary
+        )
+    else:
+        spans = l10n.minutes.say(
+            "{holder} for {giver} (entered by {secretary}, confirmed)",
+            holder=holder,
+            giver=giver,
+            secretary=secretary,
+        )
+    return l10n.minutes.say("{proxy} (ended during the meeting)", proxy=spans) if proxy.ended_at else spans
 
 
 def _list_organisations(

@@ -1,8 +1,11 @@
 """Renders the head of the minutes: when and where the meeting was held, who chaired it and who took notes."""
 
+from datetime import datetime
+
+from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.notices import count_notice_days
+from bot.domain.meetings.notices import count_notice_days, has_moved_since_notice, is_notice_short
 from bot.domain.meetings.sessions import list_places
 from bot.domain.people.people import Member
 from bot.facts.decisions import list_discussion_notes
@@ -70,15 +73,21 @@ def _describe_notice(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list
     """Says when the formal notice went out, and names the business that it did not have."""
     if meeting.notice_sent_at is None:
         return []
-    day = to_local(meeting.notice_sent_at, meeting.zone)
     sentences = [
         l10n.minutes.count(
             "Notice was sent on {day}, {count} day before the meeting.",
             "Notice was sent on {day}, {count} days before the meeting.",
             count_notice_days(meeting, tx.now),
-            day=f"{day.day} {l10n.month(day)} {day.year}",
+            day=_format_day(meeting, meeting.notice_sent_at, l10n),
         )
     ]
+    if has_moved_since_notice(meeting):
+        day = _format_day(meeting, expect(meeting.notified_start), l10n)
+        sentences.append(
+            l10n.minutes.say("The meeting was then rescheduled; the notice was for {day}.", day=day)
+        )
+    if is_notice_short(meeting, tx.now):
+        sentences.append(l10n.minutes.say("Days of notice required: {days}.", days=meeting.notice_days))
     titles = [name_item(tx, item, l10n) for item in list_later_business(tx, meeting)]
     titles += (
         plain(describe_question(vote.rule, l10n))
@@ -87,8 +96,14 @@ def _describe_notice(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list
     )
     if titles:
         later = " · ".join(titles)
+        later += "" if later.endswith((".", "?", "!")) else "."
         sentences.append(l10n.minutes.say("Added or changed after the notice: {titles}", titles=later))
     return sentences
+
+
+def _format_day(meeting: Meeting, at: datetime, l10n: Localizer) -> str:
+    day = to_local(at, meeting.zone)
+    return f"{day.day} {l10n.month(day)} {day.year}"
 
 
 def _build_chair_spans(tx: Transaction, meeting: Meeting) -> Spans:

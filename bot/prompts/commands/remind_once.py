@@ -39,7 +39,7 @@ from bot.votes.lookup import require_vote
 from bot.votes.poll_notices import PollOpened, PollReminder
 from bot.votes.poll_posting import check_daily_limit
 from bot.votes.poll_rights import check_may_remind, may_remind_of_poll
-from bot.votes.reminders import VoteReminder, list_vote_session_attendees
+from bot.votes.reminders import VoteReminder, list_awake_voters
 from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
@@ -158,7 +158,7 @@ def remind_of_vote(ctx: Context) -> Reply:
         if prompt.member_id in notified_ids
     ]
     member_ids = {expect(reminder.member_id) for reminder in reminders}
-    in_session_ids = list_vote_session_attendees(ctx.tx, vote.id)
+    in_session_ids = list_awake_voters(ctx.tx, vote)
     reach = find_reach(
         ctx.tx,
         VoteReminder,

@@ -35,7 +35,7 @@ from bot.votes.cards.consensus import (
 )
 from bot.votes.cards.minutes_news import add_corrections
 from bot.votes.cards.notice_bases import ExpiringVoteNotice, render_invited_vote
-from bot.votes.reminders import list_vote_session_attendees
+from bot.votes.reminders import list_awake_voters
 
 
 class ConsensusCallOpened(ExpiringVoteNotice):
@@ -80,7 +80,8 @@ class ConsensusCallOpened(ExpiringVoteNotice):
 
         `subject_id` is the vote's id.
         """
-        return list_vote_session_attendees(tx, subject_id)
+        vote = tx.votes.get(subject_id)
+        return list_awake_voters(tx, vote) if vote else ()
 
 
 class ObjectionNotice(ExpiringVoteNotice):

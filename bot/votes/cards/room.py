@@ -11,7 +11,12 @@ from bot.views import Card
 from bot.votes.cards.notice_bases import ExpiringVoteNotice, OfficerRequest
 from bot.votes.cards.questions import name_question
 from bot.votes.officers import is_among, list_openers
-from bot.votes.room import ASK_ALL_COMMAND, ASK_CHECK_INS_COMMAND, is_waiting_for_room
+from bot.votes.room import (
+    ASK_ALL_COMMAND,
+    ASK_CHECK_INS_COMMAND,
+    describe_missing_quorum,
+    is_waiting_for_room,
+)
 
 
 class VoteAwaitsQuorum(OfficerRequest, ExpiringVoteNotice):
@@ -36,11 +41,7 @@ class VoteAwaitsQuorum(OfficerRequest, ExpiringVoteNotice):
         return l10n.card(
             l10n.words("Vote {number} is waiting for the quorum", number=vote.id),
             l10n.paragraph(name_question(vote.rule, l10n)),
-            l10n.text(
-                "Too few members are marked as present ({here} of the {needed} needed).",
-                here=attendance.counted,
-                needed=attendance.needed,
-            ),
+            l10n.paragraph(*l10n.phrase(describe_missing_quorum(attendance))),
             promise if is_waiting_for_room(tx, vote) else None,
             l10n.button("Take attendance", "attendance", str(meeting.id)) if may_mark else None,
             l10n.button("Ask for check-ins", ASK_CHECK_INS_COMMAND, str(meeting.id)),

@@ -13,4 +13,5 @@ def upgrade() -> None:
     op.add_column("meetings", sa.Column("own_title", sa.Text, nullable=True))
     op.add_column("meetings", sa.Column("notice_days", sa.Integer, nullable=True))
     op.add_column("meetings", sa.Column("notice_sent_at", big, nullable=True))
+    op.add_column("meetings", sa.Column("notified_start", big, nullable=True))
     op.add_column("agenda_items", sa.Column("notice_digest", sa.Text, nullable=True))
