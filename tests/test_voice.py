@@ -25,6 +25,8 @@ AVOIDED = {
 """Words for which there are better ones for people who do not know our procedures."""
 COUNTS = frozenset({"count_stages", "result_sheet", "results", "rule_words"})
 """Cards of `bot/votes/cards/` with rules, counts and the record. Only these may use the words above."""
+FORMAL = frozenset({("Motion",), ("Motion (needs two thirds)",)})
+"""The labels of a meeting's formal notice, which uses the word that bylaws have."""
 REPLACED = {
     "en": r"mails?|news|quick polls?|stand-ins?|tak(e|es|en) (it )?back|sen[dt] (it )?round|stay(s|ed)? out"
     r"|forgotten|wakes?",
@@ -63,6 +65,7 @@ def test_texts_use_the_words_of_their_readers(language: str) -> None:
         form
         for context, message, files in texts.found().list_entries()
         if not examples.issuperset(message) and not COUNTS & {Path(file).stem for file in files}
+        if message not in FORMAL
         for form in (message if language == texts.SOURCE_LANGUAGE else _forms(catalogue, context, message))
     }
 

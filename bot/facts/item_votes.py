@@ -2,7 +2,7 @@
 
 A club's meeting can end a vote or election that opened at its own agenda item (RULES §4). The vote's
 `Rule.room_minutes` is the number of minutes that it must stay open first. 0 means that the meeting cannot end
-it. Any other such vote is for those who are present, unless its item `asks_all_members`.
+it. Any other such vote is for those who are present, unless its item `asks_everybody`.
 
 A profile is a type of vote from the community file. A show of hands is a vote of a "room profile", which is
 so short that it is held in the room anyway.
@@ -65,7 +65,7 @@ def is_for_those_present(tx: Transaction, draft: Vote) -> bool:
     if not _suits_room(tx, draft.rule.profile):
         return False
     item = find_own_item(tx, draft)
-    if item is None or item.asks_all_members:
+    if item is None or item.asks_everybody:
         return False
     return can_be_edited(read_meeting(tx, item.meeting_id), tx.now)
 
@@ -74,7 +74,7 @@ def is_item_for_those_present(tx: Transaction, item: Item) -> bool:
     """Whether the vote or election of an item is, or will be, for those who are present."""
     votes, election = _find_business(tx, item)
     if election:
-        return _suits_room(tx, election.profile) and not item.asks_all_members
+        return _suits_room(tx, election.profile) and not item.asks_everybody
     return any(
         vote.rule.roll is Roll.PRESENT if vote.opened_at else is_for_those_present(tx, vote) for vote in votes
     )

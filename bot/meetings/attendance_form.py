@@ -327,8 +327,8 @@ def read_attendance_changes(
     kept_keys = set(_read_keys(ctx, _PRESENT_FIELD, _GUESTS_FIELD))
     unticked = [entries_by_key[key] for key in initial_keys if key in entries_by_key and key not in kept_keys]
     # Somebody who has checked in since the form opened is no longer awaited, and stays present.
-    ticked_keys = _read_keys(ctx, ORGANISATIONS_FIELD, PEOPLE_FIELD)
-    missing_keys = set(_read_keys(ctx, _PRETICKED_FIELD)).difference(ticked_keys)
+    still_ticked = _read_keys(ctx, ORGANISATIONS_FIELD, PEOPLE_FIELD)
+    missing_keys = set(_read_keys(ctx, _PRETICKED_FIELD)).difference(still_ticked)
     unticked += [entry for entry in entries if entry.key in missing_keys and entry.is_awaited]
     guests: dict[Guest, bool] = {}
     for guest in ctx.tx.guests.of_meeting(meeting.id):

@@ -33,6 +33,7 @@ from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.hall import list_room_profiles
+from bot.facts.proxies import find_member_unit, find_profile_representation
 from bot.facts.quorum import count_present
 from bot.facts.votes import list_plenary_units
 from bot.phrases import Localizer
@@ -79,15 +80,19 @@ def preview_room_question(ctx: Context, question: RoomQuestion) -> Proposal | Re
     units = list_eligible_units(ctx.tx, ctx.tx.groups.plenary.id, question.meeting.id, question.profile)
     if not units:
         return _offer_alternatives(ctx, question, l10n.words("No one is marked as present"))
-    names = l10n.join_some([unit.name for unit in units[:MAX_NAMED_VOTERS]], len(units))
+    proxies = find_profile_representation(ctx.tx, question.profile).applying
+    represented = {find_member_unit(ctx.tx, proxy.giver_id) for proxy in proxies}
+    asked = [unit.name for unit in units if unit.id not in represented]
+    names = l10n.join_some(asked[:MAX_NAMED_VOTERS], len(asked))
     draft = _build_unsaved_draft(ctx, question)
     return Proposal(
         l10n.count_words(
-            "Send the question to {count} voter?", "Send the question to {count} voters?", len(units)
+            "Send the question to {count} voter?", "Send the question to {count} voters?", len(asked)
         ),
         (
             *_quote_question(question, l10n),
             l10n.text("The question will be sent to {names}.", names=names),
+            l10n.text("Represented by proxy: {count}.", count=len(proxies)) if proxies else None,
             *render_second_profiles(ctx.tx, draft, ctx.actor, l10n),
             # This line appears only if Plenary cannot reach some of the voters.
             render_draft_reach(ctx, draft, units, is_short=True),

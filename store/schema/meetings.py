@@ -288,7 +288,7 @@ agenda_items = table(
     Column("usual", Text),
     optional_instant_column("timed_at"),
     Column("series_id", Id),
-    Column("asks_all_members", Flag, nullable=False, server_default="0"),
+    Column("asks_everybody", Flag, nullable=False, server_default="0"),
     Column("notice_digest", Text),
     Index("uq_agenda_items_usual", "meeting_id", "usual", unique=True),
     Index("uq_agenda_items_series", "meeting_id", "series_id", unique=True),
@@ -304,7 +304,7 @@ agenda_items = table(
 - `placed_at` is when a person last ordered the agenda, and `timed_at` is when one last set the item's
   duration.
 - `series_id` refers to `item_series`.
-- `asks_all_members` says that a club's vote or election at this item is not only for those present.
+- `asks_everybody` says that a club's vote or election at this item is not only for those present.
 - `notice_digest` is the hash of what the meeting's notice said about it, or NULL if that did not have it.
 """
 

@@ -110,7 +110,12 @@ CASES = {
     "set-reminders": Case("notice", "30", "40"),
     "set-proxies": Case("proxies", "2", "3"),
     "correct-hours": Case(
-        "start", "09:05", "09:10", {"meeting": "1"}, (MEETING_BEGINS, "correct-hours 1 09:01 12:00")
+        "start",
+        "09:05",
+        "09:10",
+        {"meeting": "1"},
+        (MEETING_BEGINS, "correct-hours 1 09:01 12:00"),
+        {"end": "12:00"},
     ),
     "set-votes": Case("open_for", "3", "4"),
     "time-item": Case("minutes", "25", "35", {"item": "1"}, (f"{ITEM} lasts 20",)),

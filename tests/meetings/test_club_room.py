@@ -174,6 +174,8 @@ def test_a_prepared_show_of_hands_needs_the_quorum_too(club: Makers) -> None:
 
 def test_the_room_learns_whom_it_has_elected(club: Makers) -> None:
     election = club.call("Treasurer", "Ana", "Ben", when=1)
+    assert "Those at the meeting will vote on: Election: Treasurer" in club.reads("Eli", "briefing")
+    club.confirms("Sam", f"elect-by-all {election}")
     assert "after 15 minutes: Election: Treasurer" in club.reads("Eli", "briefing")
     assert "15 minutes:" not in club.reads("Eli", "agenda")
     begin(club, QUORUM)
@@ -192,6 +194,7 @@ def test_the_room_learns_whom_it_has_elected(club: Makers) -> None:
 def test_a_vote_ends_after_its_minutes_and_a_notice(club: Makers, own: str, minutes: int) -> None:
     club.load(f"{FILE}more_profiles: {{plenary-motion: {{{own}}}}}\n")
     prepare_vote(club)
+    club.confirms("Sam", "ask-all-members 1")
     assert f"after {minutes} minutes:" in club.reads("Eli", "briefing")
     begin(club, QUORUM)
     club.does("Sam", "item 2 now")
@@ -275,7 +278,7 @@ def test_a_vote_that_was_open_before_its_item_keeps_its_time(club: Makers) -> No
         ),
         ("show-of-hands", QUORUM, 2, ""),
         ("show-of-hands", ", ".join(PEOPLE), 1, ""),
-        ("plenary-motion", QUORUM, 1, ""),
+        ("plenary-motion", QUORUM, 1, "All members will be able to vote from now on"),
     ],
 )
 def test_opening_a_vote_before_its_item_warns_if_later_arrivals_cannot_vote(

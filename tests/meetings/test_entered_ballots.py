@@ -58,8 +58,10 @@ def ask_room(club: Makers, present: str, words: str = "“Sell the tent?”") ->
 
 
 def open_at_item(club: Makers, present: str, rules: str = "plenary-motion") -> None:
+    """Opens a vote of all members."""
     club.does("Sam", f"motion plenary “Sell the tent?” as {rules}")
     club.does("Sam", "hand in 1")
+    club.does("Sam", "ask-all-members 1")
     begin(club, present)
     club.does("Sam", "item 2 now")
     club.later(minutes=1)

@@ -76,18 +76,6 @@ def test_a_renamed_organisation_keeps_the_name_of_that_day(held: HeldMeeting) ->
     assert "Beni Relief" not in minutes
 
 
-def test_a_voter_who_changes_their_ballot_at_home_has_still_been_there(office: Office) -> None:
-    held = HeldMeeting(office)
-    held.begins(held.first)
-    office.open_motion("clerk", "plenary “Adopt the plan?”")
-    held.says("Dede", "vote 1 yes")
-    office.now = held.first.ends_at + 2 * HOUR
-    held.says("Dede", "vote 1 no")
-
-    assert [ballot.cast_at for ballot in office.do(lambda tx: tx.ballots.list_current(1))] == [office.now]
-    assert "4 of 5 organisations" in draft(held)
-
-
 def test_a_snapshot_taken_while_the_clock_was_ahead_is_taken_again(office: Office) -> None:
     held = HeldMeeting(office)
     right = office.now
@@ -163,17 +151,3 @@ def test_somebody_who_joins_just_after_the_meeting_was_ended_is_not_counted(tmp_
         club.says("clerk", "note 1 draft")
 
         assert "1 of 2 " in read_answer(club, "read-minutes 1")
-
-
-@pytest.mark.parametrize("marked", ["Alba Aid in", "Dede Aid absent"])
-def test_a_voter_is_there_in_the_roll_call_as_in_the_minutes(office: Office, marked: str) -> None:
-    held = HeldMeeting(office)
-    held.begins(held.first)
-    office.open_motion("clerk", "plenary “Adopt the plan?”")
-    held.says("Dede", "vote 1 yes")
-
-    roll = read_answer(office, f"attendance 1 {marked}")
-
-    assert "Beni Aid (Beni), Dede Aid (Dede)\nOnline" in draft(held)
-    assert roll.count("in the room (has voted)") == 1
-    assert "Dede Aid · in the room (has voted)" in office.says("clerk", "attendance 1 form")

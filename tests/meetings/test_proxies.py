@@ -307,7 +307,10 @@ def test_the_preview_does_not_count_a_giver_among_those_who_are_notified(club: M
     club.does("Sam", "item 1 now")
     club.does("Sam", f"attendance 1 {ROOM} in")
 
-    assert "4 people will be notified" in club.reads("Sam", "ask the room “Sell the tent?”")
+    assert "sent to Ana, Ben, Cleo, Sam. Represented by proxy: 1." in club.reads(
+        "Sam", "ask the room “Sell it?”"
+    )
+    assert "4 people will be notified" in club.reads("Sam", "motion plenary “Sell it?” as show-of-hands")
 
 
 def test_the_minutes_count_no_proxy_together_with_somebody_who_came_after_its_end(club: Makers) -> None:

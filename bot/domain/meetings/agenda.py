@@ -111,7 +111,7 @@ class Item:
     """When a person last changed its length."""
     series_id: int | None = None
     """The `ItemSeries` to which it belongs. That series may have been stopped since."""
-    asks_all_members: bool = False
+    asks_everybody: bool = False
     """Whether a club's vote or election at this item is for all members, and not only for those present."""
     notice_digest: str | None = None
     """The hash of what the meeting's notice said about it, or None if it was not in a notice."""

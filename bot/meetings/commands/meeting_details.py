@@ -140,9 +140,7 @@ def _save_notice(ctx: Context, meeting: Meeting) -> None:
     if not (text.isdecimal() and len(text) <= len(str(MAX_NOTICE_DAYS)) and int(text) <= MAX_NOTICE_DAYS):
         raise Refusal("Enter the days of notice as a number from 1 to {limit}.", limit=MAX_NOTICE_DAYS)
     if meeting.notice_sent_at:
-        raise Refusal(
-            "The notice was sent {at}.", at=meeting.notice_sent_at, remedy="Its days cannot be changed."
-        )
+        raise Refusal("The notice has already been sent.", remedy="Its days cannot be changed.")
     days_left = count_days_until(meeting, ctx.now)
     if int(text) > days_left:
         raise Refusal(

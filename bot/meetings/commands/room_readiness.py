@@ -87,7 +87,7 @@ def ask_for_check_ins(ctx: Context) -> Reply:
 def _open_item_to_all(ctx: Context, item_id: int, subject: Element) -> None:
     """Changes an item for good, after a confirmation. Its votes that wait for the quorum open at once."""
     tx = ctx.tx
-    item = tx.agenda.change(item_id, asks_all_members=True)
+    item = tx.agenda.change(item_id, asks_everybody=True)
     ctx.log("voters-widened", Key.MEETING.of(item.meeting_id), item=item.id)
     for draft in list_item_drafts(tx, item):
         if is_waiting_for_room(tx, draft):

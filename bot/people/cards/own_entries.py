@@ -41,6 +41,7 @@ _TABLES_BY_LABEL = {
     gettext_noop("Change to a meeting"): "meeting_moves agenda_freezes",
     gettext_noop("Meeting sign-up"): "registrations sign_ups",
     gettext_noop("Attendance"): "marks call_presences guests",
+    gettext_noop("Proxy"): "proxies",
     gettext_noop("Background"): "backgrounds",
     gettext_noop("Agenda item"): "agenda_items",
     gettext_noop("Contribution to the minutes"): "minutes minute_texts minuted_facts note_versions",

@@ -10,13 +10,11 @@ revision = "0099"
 down_revision = "0098"
 
 KEEP_ALL_MEMBERS = """
-    UPDATE agenda_items SET asks_all_members = 1
+    UPDATE agenda_items SET asks_everybody = 1
     WHERE source LIKE 'vote:%' OR id IN (SELECT item_id FROM elections)
 """
 
 
 def upgrade() -> None:
-    op.add_column(
-        "agenda_items", sa.Column("asks_all_members", sa.Integer, nullable=False, server_default="0")
-    )
+    op.add_column("agenda_items", sa.Column("asks_everybody", sa.Integer, nullable=False, server_default="0"))
     op.get_bind().execute(sa.text(KEEP_ALL_MEMBERS))

@@ -33,14 +33,14 @@ def ask_room(
     return site.run(read)
 
 
-def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hall: Website) -> None:
+def test_a_ballot_is_no_check_in_and_the_chair_closes_once_all_have_voted(hall: Website) -> None:
     chair, (number, (*voters, last)) = hall.member("Helena Brandt"), ask_room(hall)
     for name in voters:
         hall.member(name).says(f"vote {number} yes")
 
     screen = chair.get(SCREEN)
     assert "The quorum has been reached." in screen.text
-    assert "5 of 6 voting organisations are present" in screen.text
+    assert "Nobody has checked in yet" in screen.text
     assert "needed" not in screen.text
     code = segno.make_qr(f"http://127.0.0.1/votes/{number}", error="m").svg_inline(omitsize=True, border=3)
     assert code in screen.html
@@ -197,7 +197,6 @@ def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: W
     chair, (number, voters) = hall.member("Helena Brandt"), ask_room(hall, Secrecy.SEALED)
     for name in voters[:4]:
         hall.member(name).says(f"vote {number} yes")
-    assert "4 of 6 voting organisations are present" in chair.get(SCREEN).text
     assert "By name" not in chair.get(PAGE).text.partition("Who is present")[2].partition("Signed up")[0]
 
     hall.clock.advance_to(hall.clock.now() + timedelta(minutes=11))

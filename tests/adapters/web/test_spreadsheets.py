@@ -69,7 +69,7 @@ def test_a_club_gets_its_members_without_organisations(tmp_path: Path) -> None:
 
         (row,) = read_rows(club.do(lambda tx: write_members(tx, WORDS("en"))))
 
-    assert list(row) == ["name", "mail", "group", "language"]
+    assert list(row) == ["name", "mail", "group", "language", "votes"]
     assert row["name"] == "Ana"
 
 

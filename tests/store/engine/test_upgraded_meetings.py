@@ -93,7 +93,7 @@ def test_a_motion_and_an_election_on_an_agenda_keep_all_members_and_their_deadli
     club.does("Sam", "hand in 1")
     election = club.call("Treasurer", "Ana", "Ben", when=1)
 
-    migrate_again(club, "0099", "ALTER TABLE agenda_items DROP COLUMN asks_all_members")
+    migrate_again(club, "0099", "ALTER TABLE agenda_items DROP COLUMN asks_everybody")
 
     club.does("Sam", "motion plenary “Buy a lathe?”")
     club.does("Sam", "hand in 2")
