@@ -390,8 +390,10 @@ def _require_fit_for_agenda(ctx: Context) -> None:
         item = expect(find_vote_item(ctx.tx.agenda.of_meeting(expect(vote.meeting_id)), vote))
         refusal = Refusal("This vote was declined, so it is not on the agenda.")
         if ctx.is_allowed(Action.ADMINISTER):
-            raise refusal.offer("Restore item", "item", str(item.id), "accept")
-        raise refusal.offer("Contact the secretariat", "contact")
+            refusal.offer("Restore item", "item", str(item.id), "accept")
+        else:
+            refusal.offer("Contact the secretariat", "contact")
+        raise refusal.offer("View draft", *find_draft_command(ctx.tx, vote))
     is_choosing = OPEN_FORM_FIELD in ctx.request.args.by_name and list_other_meetings(ctx.tx, ctx.actor, vote)
     has_meeting = _find_other_meeting(ctx, vote) or is_choosing or may_add_to_agenda(ctx, vote)
     if not (has_meeting or was_on_agenda(ctx.tx, vote)):
