@@ -202,7 +202,7 @@ def give_proxy(ctx: Context) -> Reply:
     Action.ADMINISTER,
     hidden=True,
     summary="Enter a proxy from a signed form",
-    example="enter-proxy “Len Foley” to “Ana Reyes”",
+    example="enter-proxy ana@example.org to “Ana Reyes”",
     params=(
         Param("giver", Takes.PERSON, "Who has signed the form?", options=_list_voter_options),
         Param("person", Takes.PERSON, "Who will vote for them?", keyword="to", options=_list_holder_options),
