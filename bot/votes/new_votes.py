@@ -74,15 +74,20 @@ def list_vote_offers(tx: Transaction, actor: Actor, requested_slug: str = "") ->
     """Returns the groups in which the actor may start a vote now.
 
     Profiles that need a meeting are left out if none is planned, except for the group with `requested_slug`.
+    So is a group whose usual profile needs one, because its form would be refused.
     """
     has_next_meeting = tx.meetings.current_or_next() is not None
     offers = []
     for group in tx.groups.all():
+        profiles = select_offered_profiles(tx, list_group_profiles(tx, group))
+        may_need_meeting = has_next_meeting or group.slug == requested_slug
+        if profiles and profiles[0].needs_meeting and not may_need_meeting:
+            continue
         usable_profiles = tuple(
             profile
-            for profile in select_offered_profiles(tx, list_group_profiles(tx, group))
+            for profile in profiles
             if is_allowed(actor, rights.DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
-            and (has_next_meeting or not profile.needs_meeting or group.slug == requested_slug)
+            and (may_need_meeting or not profile.needs_meeting)
         )
         if usable_profiles and group.state in ACTIVE_STATES and not is_hidden(tx, group):
             offers.append(VoteOffer(group, usable_profiles))

@@ -43,7 +43,6 @@ CAUSED_BY_ANOTHER_INPUT = {
     ("delegate", "Which organisation?"),
     ("end role", "{person} does not have the {role} role in {group}."),
     ("group", "This action is not available while {group} is {state}."),
-    ("motion", "This vote requires a meeting, but none is scheduled."),  # a vote by mail does not
     # These need the number of a preview.
     *(
         (name, "This text is no longer available.")
