@@ -54,7 +54,8 @@ def test_every_command_is_explained_under_one_subject(people: Office) -> None:
     lists = [people.asks("member", b.command, Args.from_button(*b.args)) for b in menus[0].buttons]
 
     shown = [name for reply in lists for name in _explained(reply)]
-    assert len(shown) == len(set(shown)) == sum(not command.hidden for command in REGISTRY.commands.values())
+    listed = {command.name for command in REGISTRY.commands.values() if not command.hidden}
+    assert len(shown) == len(set(shown)) == len(listed - {"proxy", "proxies"})  # a coalition has no proxies
 
 
 def test_a_command_is_found_by_what_it_does(people: Office) -> None:
