@@ -6,10 +6,12 @@ import shutil
 import socket
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, sync_playwright
+from playwright.sync_api import Error as PlaywrightError
 
 from tests.adapters.web.rig import Website, play_story, prepare_once, website
 from tests.rigs.patient import lengthen
@@ -66,11 +68,16 @@ def chromium() -> Iterator[Browser]:
     with sync_playwright() as playwright:
         # These options save processes that only matter for human users.
         unused = "SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup"
-        browser = playwright.chromium.launch(
+        launch = partial(
+            playwright.chromium.launch,
             executable_path=path,
             args=["--no-sandbox", "--in-process-gpu", f"--disable-features={unused}"],
             timeout=PATIENCE * 1000,
         )
+        try:
+            browser = launch()
+        except PlaywrightError:  # on a busy machine, Chromium now and then crashes as it starts
+            browser = launch()
         yield browser
         browser.close()
 
