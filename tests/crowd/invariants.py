@@ -27,7 +27,7 @@ from bot.prompts.kinds import ASKING_REMINDERS, KINDS_BY_NAME, load_notification
 from bot.service.diagnosis.problems import find_problems
 from bot.service.handler.error_replies import build_refusal_reply
 from bot.service.handler.outdated import build_outdated_refusal
-from bot.views import Card, Divider, Style, Text
+from bot.views import Card, Style, Text
 from tests.crowd import auditor, places, publishing, refused_forms, witnesses
 from tests.crowd.crowd import Act, list_facts
 from tests.crowd.dice import blur
@@ -113,12 +113,11 @@ def _read_current_part(card: Card, kind: str) -> str:
 def an_idle_plenary_leaves_its_messages_alone(judge: Judge) -> Found:
     """On one day, the clock may change a card when its event comes near, begins and ends.
 
-    A message that bundles several cards has a divider between them, and each has its own event.
+    In a message that bundles several cards, the limit holds for each.
     """
     for message in judge.list_editable():
-        edits = Counter((edit.at.date(), edit.causes) for edit in message.edits)
-        card_count = 1 + sum(isinstance(part, Divider) for part in message.card.body)
-        if max(edits.values(), default=0) > 3 + card_count:
+        edits = Counter((edit.at.date(), edit.causes, part) for edit in message.edits for part in edit.parts)
+        if max(edits.values(), default=0) > 4:
             yield f"edited again and again: {witnesses.name_kind(judge.world, message)}", message.card.title
 
 

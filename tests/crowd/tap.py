@@ -2,12 +2,13 @@
 
 from dataclasses import dataclass, field
 from datetime import datetime
+from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from bot.domain.people.people import Platform
 from bot.ports import Address, Messenger, Missing, Uncertain
 from bot.ports.messenger import EMAIL_CONNECTION
-from bot.views import Button, Card
+from bot.views import Button, Card, Divider, Element
 from tests.crowd.mishaps import RETENTION, Mishaps
 from tests.crowd.screens import read_view
 
@@ -20,6 +21,22 @@ class Edit:
     at: datetime
     causes: int
     """how many requests and logged events there had been by then"""
+    parts: tuple[int, ...]
+    """the positions of the changed cards in a message that bundles several"""
+
+
+def list_changed_parts(old: Card, new: Card) -> tuple[int, ...]:
+    """Dividers separate the parts. An edit that changes none of them, or their number, counts for all."""
+
+    def split(card: Card) -> list[list[Element]]:
+        groups = groupby(card.body, key=lambda element: isinstance(element, Divider))
+        return [list(elements) for is_divider, elements in groups if not is_divider] or [[]]
+
+    before, after = split(old), split(new)
+    everything = tuple(range(len(after)))
+    if len(before) != len(after):
+        return everything
+    return tuple(index for index in everything if before[index] != after[index]) or everything
 
 
 @dataclass
@@ -78,7 +95,8 @@ class Tap:
         if message is None:  # an answer, which the adapter has posted itself
             return
         ((events,),) = self._world.query("SELECT count(*) FROM events")
-        message.edits.append(Edit(self._world.now, len(self._world.exchanges) + events))
+        causes = len(self._world.exchanges) + events
+        message.edits.append(Edit(self._world.now, causes, list_changed_parts(message.card, card)))
         message.old_buttons += message.card.buttons
         message.card = card
         message.text = read_view(card)
