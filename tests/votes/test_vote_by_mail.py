@@ -25,3 +25,14 @@ def test_two_early_sign_ups_do_not_decide_for_twelve(tmp_path: Path) -> None:
 
         answer = office.reads("Delegate F", "vote 1 no")
         assert "You voted" in answer or "voted No" in answer
+
+
+def test_it_needs_no_planned_meeting(tmp_path: Path) -> None:
+    with Timely(tmp_path) as office:
+        office.member("clerk", "secretary")
+        office.do(lambda tx: add_delegate(tx, "Ana", "Relief A", "ngo"))
+        assert not office.do(lambda tx: tx.meetings.upcoming())
+
+        office.open_motion("clerk", "plenary “Adopt the strategy?” as by-mail")
+
+        assert "You voted" in office.reads("Ana", "vote 1 no")
