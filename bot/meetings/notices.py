@@ -15,7 +15,7 @@ from bot.ports.timers import TimerKind
 
 
 def plan_notice(tx: Transaction, meeting: Meeting) -> None:
-    """Sets the timer of a meeting's notice. After a move, the secretaries are told of a sent one."""
+    """Sets the timer of a meeting's notice. If the meeting moves after it, the secretaries get a message."""
     due_at = find_notice_time(meeting)
     if due_at is None or meeting.dropped_at or meeting.starts_at <= tx.now:
         return

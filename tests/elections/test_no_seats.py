@@ -1,4 +1,4 @@
-"""A coalition whose file has no seats is told what it can do instead of an election."""
+"""In a coalition without seats, `election new` suggests a vote instead."""
 
 from pathlib import Path
 

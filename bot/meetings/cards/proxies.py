@@ -118,7 +118,7 @@ def _list_giver_buttons(proxy: Proxy, l10n: Localizer) -> list[Button]:
 
 
 class ProxyGiven(Notification):
-    """Tells the holder of a new proxy. If a secretary has entered it, the giver is told too."""
+    """Notifies the holder of a new proxy, and also its giver if a secretary has entered it."""
 
     name = "proxy-given"
     topic = gettext_noop("Proxies")

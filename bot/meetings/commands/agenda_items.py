@@ -303,7 +303,7 @@ def find_editable_item(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
 
 
 def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:
-    """Accepts or drops an item. Its proposer is told if somebody else drops it.
+    """Accepts or drops an item. Its proposer gets a message if somebody else drops it.
 
     A dropped item that is accepted again goes to the end of the agenda, but before the item “other business”.
     If it is the item that opens the meeting, it goes to the top instead.
