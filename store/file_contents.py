@@ -27,7 +27,8 @@ _IS_IN_USE = exists().where(
 class FileContents(Subject):
     def count_bytes(self) -> int:
         """Returns the total size of all kept files, and of those that are being written."""
-        kept_sizes = select(files.c.size).where(files.c.state == FileState.KEPT)
+        stored_bytes = (files.c.size + files.c.thumbnail_size).label("size")
+        kept_sizes = select(stored_bytes).where(files.c.state == FileState.KEPT)
         reserved_sizes = select(file_reservations.c.size).where(
             file_reservations.c.expires_at > self._sql.now
         )
@@ -107,6 +108,11 @@ class FileContents(Subject):
         It also stores the file's final name, size, type and hash.
         """
         details = {"name": file.name, "size": file.size, "media_type": file.media_type, "sha256": file.sha256}
-        self._sql.update(files, file.id, state=FileState.KEPT, secret=file.secret or None, **details)
+        picture = {
+            "secret": file.secret or None,
+            "thumbnail_size": file.thumbnail_size,
+            "is_scaled_down": file.is_scaled_down,
+        }
+        self._sql.update(files, file.id, state=FileState.KEPT, **details, **picture)
         for table in (file_reservations, file_downloads):
             self._sql.execute(delete(table).filter_by(file_id=file.id))

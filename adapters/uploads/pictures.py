@@ -1,4 +1,4 @@
-"""Turns a picture upright, shrinks it, and encodes it again without its metadata.
+"""Turns a picture upright, encodes it again without its metadata, and makes its thumbnail.
 
 A small file can contain a huge picture. The limits here keep the memory for decoding one near 100 MB.
 """
@@ -6,28 +6,46 @@ A small file can contain a huge picture. The limits here keep the memory for dec
 import os
 import warnings
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import partial
 from io import BytesIO
-from math import ceil
+from math import ceil, sqrt
 from typing import IO
 
 from PIL import ExifTags, Image, ImageOps, PngImagePlugin
 from PIL.JpegImagePlugin import JpegImageFile
 
 from adapters.uploads.file_types import JPEG, PNG, WEBP, FileType
-from bot.domain.files import MEGABYTE, FileProblem
+from bot.domain.files import (
+    MAX_JPEG_MEGAPIXELS,
+    MAX_PNG_MEGAPIXELS,
+    MAX_STORED_MEGAPIXELS,
+    MAX_WEBP_MEGAPIXELS,
+    MEGABYTE,
+    MEGAPIXEL,
+    FileProblem,
+)
 from bot.ports.files import FileNotKept
 
-MAX_SIDE_PIXELS = 1024
-MAX_PICTURE_BYTES = 1_000_000
-"""This and `MAX_SIDE_PIXELS` are the limits of Teams for a picture in a card."""
+MAX_THUMBNAIL_SIDE_PIXELS = 1024
+MAX_THUMBNAIL_BYTES = 1_000_000
+"""This and `MAX_THUMBNAIL_SIDE_PIXELS` are the limits of Teams for a picture in a card."""
+MAX_STORED_PIXELS = MAX_STORED_MEGAPIXELS * MEGAPIXEL
+MIN_SCALED_PIXELS = 2 * MEGAPIXEL
+"""Scaling a picture down leaves at least this many."""
+RESAMPLED_PIXELS = 4 * MEGAPIXEL
+"""The size for a picture that is too large to keep whole, but would be too small if its sides were halved."""
+MAX_STORED_BYTES = 4 * MEGABYTE
+"""A screenshot is far smaller. A photo that is larger as a PNG becomes a JPEG."""
+MAX_JPEG_SIDE_PIXELS = 65_500
+"""The limit of the encoder."""
 
-MAX_DECODED_PIXELS = 16_000_000
-MAX_ORIGINAL_PIXELS = {JPEG: 210_000_000, PNG: MAX_DECODED_PIXELS, WEBP: 5_000_000}
-"""JPEG allows the most, because it is decoded at a smaller scale.
-
-WebP allows the fewest, because its decoder keeps four copies.
-"""
+MAX_DECODED_PIXELS = MAX_PNG_MEGAPIXELS * MEGAPIXEL
+MAX_ORIGINAL_PIXELS = {
+    JPEG: MAX_JPEG_MEGAPIXELS * MEGAPIXEL,
+    PNG: MAX_DECODED_PIXELS,
+    WEBP: MAX_WEBP_MEGAPIXELS * MEGAPIXEL,
+}
 MAX_ORIGINAL_SIDE_PIXELS = 65_535
 MAX_JPEG_SAMPLES = 40_000_000
 """The limit for a JPEG with several scans, such as a progressive one.
@@ -44,57 +62,89 @@ PngImagePlugin.MAX_TEXT_MEMORY = 8 * MEGABYTE
 warnings.simplefilter("error", Image.DecompressionBombWarning)
 
 
-def rewrite_picture(file: IO[bytes], kind: FileType) -> tuple[FileType, bytes]:
-    """Returns the picture's new type and content, or raises `FileNotKept`.
+@dataclass(frozen=True, slots=True)
+class Encoded:
+    kind: FileType
+    content: bytes
 
-    An animation keeps only its first frame.
-    """
+
+@dataclass(frozen=True, slots=True)
+class RewrittenPicture:
+    whole: Encoded
+    thumbnail: Encoded | None
+    """None if the whole picture fits into a card."""
+    is_scaled_down: bool
+
+
+def rewrite_picture(file: IO[bytes], kind: FileType) -> RewrittenPicture:
+    """Returns the picture as it is stored, or raises `FileNotKept`. An animation keeps its first frame."""
     try:
-        picture = _read_picture(file, kind)
+        picture, is_scaled_down = _read_picture(file, kind)
     except FileNotKept:
         raise
     except Image.DecompressionBombError, Image.DecompressionBombWarning:
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS) from None
     except Exception as error:  # Pillow's readers raise many kinds
         raise FileNotKept(FileProblem.DAMAGED) from error
-    return _encode_within_limit(picture, is_lossless=kind is PNG)
+    is_lossless = kind is PNG
+    whole = _encode_within_limit(picture, MAX_STORED_BYTES, is_lossless=is_lossless)
+    if max(picture.size) <= MAX_THUMBNAIL_SIDE_PIXELS and len(whole.content) <= MAX_THUMBNAIL_BYTES:
+        return RewrittenPicture(whole, None, is_scaled_down)
+    small = picture.resize(_fit_into_card(*picture.size), Image.Resampling.LANCZOS)
+    thumbnail = _encode_within_limit(small, MAX_THUMBNAIL_BYTES, is_lossless=is_lossless)
+    return RewrittenPicture(whole, thumbnail, is_scaled_down)
 
 
-def _encode_within_limit(picture: Image.Image, *, is_lossless: bool) -> tuple[FileType, bytes]:
+def _encode_within_limit(picture: Image.Image, max_bytes: int, *, is_lossless: bool) -> Encoded:
     """Encodes a lossless or transparent picture as PNG, which keeps screenshots sharp and logos transparent.
 
     Any other picture, and one that is too large as a PNG, becomes a JPEG on a white background.
     """
+    is_transparent = picture.mode == "RGBA" and picture.getchannel("A").getextrema() != (255, 255)
+    if is_lossless or is_transparent:
+        content = _encode(picture if is_transparent else _flatten(picture), "PNG")
+        if len(content) <= max_bytes or max(picture.size) > MAX_JPEG_SIDE_PIXELS:
+            return Encoded(PNG, content)
+    opaque = _flatten(picture)
+    content = _encode(opaque, "JPEG", quality=85)
+    return Encoded(JPEG, content if len(content) <= max_bytes else _encode(opaque, "JPEG", quality=50))
+
+
+def _flatten(picture: Image.Image) -> Image.Image:
+    """Returns the picture on a white background."""
+    if picture.mode == "RGB":
+        return picture
     opaque = Image.new("RGB", picture.size, "white")
     opaque.paste(picture, mask=picture)
-    is_transparent = picture.getchannel("A").getextrema() != (255, 255)
-    if is_lossless or is_transparent:
-        content = _encode(picture if is_transparent else opaque, "PNG")
-        if len(content) <= MAX_PICTURE_BYTES:
-            return PNG, content
-    content = _encode(opaque, "JPEG", quality=85)
-    return JPEG, content if len(content) <= MAX_PICTURE_BYTES else _encode(opaque, "JPEG", quality=50)
+    return opaque
 
 
-def _read_picture(file: IO[bytes], kind: FileType) -> Image.Image:
-    """Returns an upright, shrunken RGBA copy that has the original's pixels, but none of its metadata."""
+def _read_picture(file: IO[bytes], kind: FileType) -> tuple[Image.Image, bool]:
+    """Returns an upright copy without the original's metadata, and whether it is scaled down.
+
+    A large picture is scaled by its area, so that a long screenshot keeps a readable width.
+    """
     file.seek(0)
     original = _open_jpeg(file) if kind is JPEG else Image.open(file, formats=("PNG", "WEBP"))
     copies = 2 if original.get_format_mimetype() == "image/apng" else 1
     pixels = copies * original.width * original.height
     if pixels > MAX_ORIGINAL_PIXELS[kind] or max(original.size) > MAX_ORIGINAL_SIDE_PIXELS:
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS)
-    # This lets the JPEG decoder work at a smaller scale.
-    original.draft(None, _fit_size(*original.size))
+    is_too_large = original.width * original.height > MAX_STORED_PIXELS
+    if is_too_large:  # this lets the JPEG decoder work at a smaller scale
+        original.draft(None, _scale_to_area(original, MIN_SCALED_PIXELS))
     if original.width * original.height > MAX_DECODED_PIXELS:  # a lossless JPEG keeps its size
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS)
     picture = _reduce(original)
-    # The copy gets the original's orientation, by which `exif_transpose` turns it below. 1 means upright.
+    orientation = 1  # upright
     with suppress(SyntaxError, ValueError, OSError):  # broken metadata does not spoil a picture
-        picture.getexif()[ExifTags.Base.Orientation] = original.getexif().get(ExifTags.Base.Orientation, 1)
+        orientation = original.getexif().get(ExifTags.Base.Orientation, orientation)
     del original  # frees its memory before the next copy is made
+    if picture.width * picture.height > MAX_STORED_PIXELS:
+        picture = picture.resize(_scale_to_area(picture, RESAMPLED_PIXELS), Image.Resampling.LANCZOS)
+    picture.getexif()[ExifTags.Base.Orientation] = orientation
     ImageOps.exif_transpose(picture, in_place=True)
-    return picture.resize(_fit_size(*picture.size), Image.Resampling.LANCZOS)
+    return picture, is_too_large
 
 
 def _open_jpeg(file: IO[bytes]) -> JpegImageFile:
@@ -121,26 +171,33 @@ def _open_jpeg(file: IO[bytes]) -> JpegImageFile:
     return original
 
 
-def _fit_size(width: int, height: int) -> tuple[int, int]:
-    """Returns the size scaled down so that no side exceeds `MAX_SIDE_PIXELS`."""
-    scale = min(MAX_SIDE_PIXELS / max(width, height), 1)
+def _fit_into_card(width: int, height: int) -> tuple[int, int]:
+    """Returns the size scaled down so that no side exceeds `MAX_THUMBNAIL_SIDE_PIXELS`."""
+    scale = min(MAX_THUMBNAIL_SIDE_PIXELS / max(width, height), 1)
     return max(round(width * scale), 1), max(round(height * scale), 1)
 
 
-def _reduce(original: Image.Image) -> Image.Image:
-    """Shrinks a picture by an integer factor.
+def _scale_to_area(picture: Image.Image, pixels: int) -> tuple[int, int]:
+    """Returns the size that has the picture's shape, and at least this many pixels."""
+    scale = sqrt(pixels / (picture.width * picture.height))
+    return ceil(picture.width * scale), ceil(picture.height * scale)
 
-    It converts one strip at a time, to avoid a copy of the whole picture.
+
+def _reduce(original: Image.Image) -> Image.Image:
+    """Returns a copy in RGB or RGBA, with half the width and height if that leaves `MIN_SCALED_PIXELS`.
+
+    It converts one strip at a time, to avoid a second copy of the whole picture.
     """
-    factor = max(max(original.size) // MAX_SIDE_PIXELS, 1)
     width, height = original.size
-    reduced = Image.new("RGBA", (ceil(width / factor), ceil(height / factor)))
+    factor = 2 if width * height >= 4 * MIN_SCALED_PIXELS else 1
+    mode = "RGBA" if original.has_transparency_data else "RGB"
+    reduced = Image.new(mode, (ceil(width / factor), ceil(height / factor)))
     strip_height = 16 * factor
     for top in range(0, height, strip_height):
         strip = original.crop((0, top, width, min(top + strip_height, height)))
         if strip.mode.startswith("I"):  # a conversion would clip 16-bit values instead of scaling them
             strip = strip.convert("I").point(lambda value: value / 257)  # 65535 becomes 255
-        reduced.paste(strip.convert("RGBA").reduce(factor), (0, top // factor))
+        reduced.paste(strip.convert(mode).reduce(factor), (0, top // factor))
     return reduced
 
 

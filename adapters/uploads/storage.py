@@ -149,7 +149,7 @@ class DatabaseFiles:
         Each step is a short transaction that is safe to retry. If the file is no longer pending, it stops
         silently.
         """
-        self._require_disk_space(file.size)
+        self._require_disk_space(file.stored_bytes)
         attempt = secrets.token_hex(8)
         try:
             await self._retrying_store.run(partial(self._reserve, file=file, attempt=attempt))
@@ -168,9 +168,9 @@ class DatabaseFiles:
         tx.file_contents.lock_quota()
         _lock_pending_file(tx, file.id)
         tx.file_contents.discard(file.id)
-        if not self._fits_quota(tx, file.size):
+        if not self._fits_quota(tx, file.stored_bytes):
             raise FileNotKept(FileProblem.QUOTA)
-        tx.file_contents.reserve(file.id, attempt, file.size)
+        tx.file_contents.reserve(file.id, attempt, file.stored_bytes)
 
     async def _abandon(self, file_id: int, attempt: str) -> None:
         """Deletes the reservation and the chunks of a failed attempt, if the database allows it."""

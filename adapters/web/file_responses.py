@@ -2,14 +2,16 @@
 
 import logging
 import re
+from dataclasses import dataclass
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response, StreamingResponse
 from starlette.types import Send
 
+from adapters.uploads.file_types import JPEG, PNG
 from adapters.uploads.storage import DatabaseFiles, FileGone
 from adapters.web.downloads import format_content_disposition
-from bot.domain.files import FileState, StoredFile
+from bot.domain.files import FileState, StoredFile, split_extension
 from bot.ports import Overloaded
 
 log = logging.getLogger("plenary.web")
@@ -40,6 +42,18 @@ _RANGE = re.compile(r"bytes=(?:([0-9]{1,18})-([0-9]{0,18})|-([0-9]{1,18}))")
 """Matches one byte range: "bytes=0-99", "bytes=100-" (to the end) or "bytes=-50" (the last 50)."""
 
 
+@dataclass(frozen=True, slots=True)
+class _Content:
+    """A file's content, or its thumbnail."""
+
+    file: StoredFile
+    positions: range
+    """Where it is among the file's stored bytes."""
+    media_type: str
+    version: str
+    """The value of its ETag."""
+
+
 class _Download(StreamingResponse):
     """A response that closes the connection if the content cannot be read to its end.
 
@@ -60,18 +74,24 @@ def send_file(request: HttpRequest, storage: DatabaseFiles, file: StoredFile) ->
     files are downloaded.
     """
     disposition = format_content_disposition(file.name, "inline" if file.is_picture else "attachment")
-    return _send_content(request, storage, file, {"content-disposition": disposition})
+    headers = {"content-disposition": disposition}
+    return _send_content(
+        request, storage, _Content(file, range(file.size), file.media_type, file.sha256), headers
+    )
 
 
-def send_picture(request: HttpRequest, storage: DatabaseFiles, file: StoredFile) -> Response:
-    """Sends a picture without its name, and allows the pages of a chat platform to embed it."""
-    return _send_content(request, storage, file, {"cross-origin-resource-policy": "cross-origin"})
+def send_thumbnail(request: HttpRequest, storage: DatabaseFiles, file: StoredFile) -> Response:
+    """Sends a picture's thumbnail without its name, and allows the pages of a chat platform to embed it."""
+    kind = PNG if split_extension(file.secret)[1] in PNG.extensions else JPEG
+    content = _Content(file, file.thumbnail_range, kind.media_type, f"{file.sha256}-thumbnail")
+    return _send_content(request, storage, content, {"cross-origin-resource-policy": "cross-origin"})
 
 
 def _send_content(
-    request: HttpRequest, storage: DatabaseFiles, file: StoredFile, extra_headers: dict[str, str]
+    request: HttpRequest, storage: DatabaseFiles, content: _Content, extra_headers: dict[str, str]
 ) -> Response:
-    etag = f'"{file.sha256}"'
+    size = len(content.positions)
+    etag = f'"{content.version}"'
     headers = {**_HEADERS, "etag": etag}
     client_etags = {
         value.strip().removeprefix("W/") for value in request.headers.get("if-none-match", "").split(",")
@@ -80,19 +100,20 @@ def _send_content(
         return Response(status_code=304, headers=headers | extra_headers)
 
     is_same_file = request.headers.get("if-range", etag) == etag
-    requested_range = _parse_range(request.headers.get("range", ""), file.size) if is_same_file else None
+    requested_range = _parse_range(request.headers.get("range", ""), size) if is_same_file else None
     # An empty range means that the file has none of the requested bytes.
     if requested_range is not None and not requested_range:
-        return Response(status_code=416, headers={**headers, "content-range": f"bytes */{file.size}"})
+        return Response(status_code=416, headers={**headers, "content-range": f"bytes */{size}"})
 
-    byte_range = requested_range or range(file.size)
+    byte_range = requested_range or range(size)
     status = 206 if requested_range else 200
-    headers |= {**extra_headers, "content-type": file.media_type, "content-length": str(len(byte_range))}
+    headers |= {**extra_headers, "content-type": content.media_type, "content-length": str(len(byte_range))}
     if requested_range:
-        headers["content-range"] = f"bytes {byte_range.start}-{byte_range.stop - 1}/{file.size}"
+        headers["content-range"] = f"bytes {byte_range.start}-{byte_range.stop - 1}/{size}"
     if request.method == "HEAD":
         return Response(status_code=status, headers=headers)
-    return _Download(storage.read(file, byte_range), status, headers)
+    positions = content.positions[byte_range.start : byte_range.stop]
+    return _Download(storage.read(content.file, positions), status, headers)
 
 
 def _parse_range(header: str, size: int) -> range | None:

@@ -18,6 +18,14 @@ MAX_FILE_BYTES = 20 * MEGABYTE
 MAX_ATTACHED_FILES = 5
 """The limit for one update or background. A version of an output has only one file."""
 MAX_FILE_NAME_LENGTH = 120
+MEGAPIXEL = 1_000_000
+MAX_STORED_MEGAPIXELS = 6
+"""A larger picture is scaled down, because 150 photos in full size would fill the usual quota."""
+MAX_JPEG_MEGAPIXELS = 210
+"""JPEG allows the most, because it is decoded at a smaller scale."""
+MAX_PNG_MEGAPIXELS = 16
+MAX_WEBP_MEGAPIXELS = 5
+"""WebP allows the fewest, because its decoder keeps four copies."""
 UNPOSTED_FILE_LIFETIME = timedelta(weeks=2)
 """A file that is not posted within this time expires."""
 
@@ -56,6 +64,8 @@ class FileProblem(StrEnum):
     QUOTA = "quota"
     DISK_FULL = "disk-full"
     DOWNLOAD_FAILED = "download-failed"
+    NOT_HANDED_OVER = "not-handed-over"
+    """SharePoint demands a sign-in with a certificate for a document from Teams, and Plenary has none."""
     EXPIRED = "expired"
     VOTE_OPENED = "vote-opened"
     """The file belongs to a vote that opened while it was still being downloaded."""
@@ -79,7 +89,7 @@ class StoredFile:
     """The media type, as detected from the content."""
     sha256: str = ""
     secret: str = ""
-    """The unguessable part of a picture's URL. Empty for every other file."""
+    """The unguessable part of the URL of a picture's thumbnail. Empty for every other file."""
     link: str = ""
     """The file's URL in Slack or in its sender's drive."""
     conversation_id: int | None = None
@@ -88,6 +98,13 @@ class StoredFile:
     removed_at: datetime | None = None
     removal_reason: str = ""
     """Why the secretariat removed the file. Empty if its author removed it."""
+    thumbnail_size: int = 0
+    """The bytes of the *thumbnail*, the small copy of a picture that cards and pages show.
+
+    It is stored after the content. With 0, the picture is small enough to be its own thumbnail.
+    """
+    is_scaled_down: bool = False
+    """Whether the picture had more than `MAX_STORED_MEGAPIXELS`."""
     is_private: bool = False
     """Whether it is a picture that only a private group can read. Only `list_attached` finds that out."""
 
@@ -114,13 +131,23 @@ class StoredFile:
         return self.is_kept and bool(self.secret)
 
     @property
+    def stored_bytes(self) -> int:
+        """What the file uses of the quota."""
+        return self.size + self.thumbnail_size
+
+    @property
+    def thumbnail_range(self) -> range:
+        """The positions of the thumbnail among the stored bytes."""
+        return range(self.size if self.thumbnail_size else 0, self.stored_bytes)
+
+    @property
     def path(self) -> str:
         """The URL path from which members download the file."""
         return f"/files/{self.id}"
 
     @property
     def picture_path(self) -> str:
-        """The URL path from which a chat platform fetches a picture without signing in."""
+        """The URL path from which a chat platform fetches the thumbnail without signing in."""
         return f"/pictures/{self.secret}"
 
 

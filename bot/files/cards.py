@@ -13,6 +13,10 @@ from bot.domain.files import (
     KILOBYTE,
     MAX_ATTACHED_FILES,
     MAX_FILE_BYTES,
+    MAX_JPEG_MEGAPIXELS,
+    MAX_PNG_MEGAPIXELS,
+    MAX_STORED_MEGAPIXELS,
+    MAX_WEBP_MEGAPIXELS,
     MEGABYTE,
     FileProblem,
     FileState,
@@ -33,23 +37,40 @@ _PROBLEM_MESSAGES = {
     FileProblem.HEIC: gettext_noop("{name} was not saved because it is a HEIC photo. Use JPEG instead."),
     FileProblem.MACROS: gettext_noop("{name} was not saved because it contains macros."),
     FileProblem.OTHER_TYPE: gettext_noop(
-        "{name} was not saved because Plenary only stores images and PDF, Office, "
-        "OpenDocument, CSV and text files."
+        "{name} was not saved because Plenary does not store this type of file. "
+        "Use JPEG, PNG, WebP, PDF, Office, OpenDocument, CSV or plain text."
     ),
     FileProblem.MISLABELLED: gettext_noop(
         "{name} was not saved because its content does not match its file extension."
     ),
     FileProblem.DAMAGED: gettext_noop("{name} was not saved because it is damaged or password-protected."),
-    FileProblem.TOO_MANY_PIXELS: gettext_noop("{name} was not saved because its resolution is too high."),
+    FileProblem.TOO_MANY_PIXELS: gettext_noop(
+        "{name} was not saved because its resolution is too high. The limit is {png} megapixels for PNG, "
+        "{webp} for WebP and {jpeg} for JPEG, and lower for animated or progressive images."
+    ),
     FileProblem.QUOTA: gettext_noop("{name} was not saved because the file storage is full."),
     FileProblem.DISK_FULL: gettext_noop("{name} was not saved because the server’s disk is almost full."),
     FileProblem.DOWNLOAD_FAILED: gettext_noop("{name} was not saved because the download failed."),
+    FileProblem.NOT_HANDED_OVER: gettext_noop(
+        "{name} was not saved because Teams does not hand documents over to Plenary."
+    ),
     FileProblem.EXPIRED: gettext_noop(
         "{name} was not saved because the upload expired before it was posted."
     ),
     FileProblem.VOTE_OPENED: gettext_noop(
         "{name} was not saved because the vote opened before the file arrived."
     ),
+}
+_SHARE_A_LINK = gettext_noop("Share a link to it instead.")
+_REMEDIES = {
+    FileProblem.TOO_LARGE: gettext_noop("Make the file smaller, or split it."),
+    FileProblem.TOO_MANY_PIXELS: gettext_noop("Make the image smaller."),
+    FileProblem.MACROS: gettext_noop("Save it without macros, or as a PDF."),
+    FileProblem.MISLABELLED: gettext_noop("Open the file and save it again."),
+    FileProblem.NOT_HANDED_OVER: gettext_noop("Use “Add a file” to upload it in your browser."),
+    FileProblem.VIDEO: _SHARE_A_LINK,
+    FileProblem.QUOTA: _SHARE_A_LINK,
+    FileProblem.DISK_FULL: _SHARE_A_LINK,
 }
 
 
@@ -118,6 +139,14 @@ def _describe_posted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[S
         yield l10n.count(
             "File saved: {names}.", "Files saved: {names}.", len(kept), names=join_file_names(kept, l10n)
         )
+    if scaled := [file for file in kept if file.is_scaled_down]:
+        yield l10n.count(
+            "{names} was scaled down because it has more than {limit} megapixels.",
+            "{names} were scaled down because they have more than {limit} megapixels.",
+            len(scaled),
+            names=join_file_names(scaled, l10n),
+            limit=MAX_STORED_MEGAPIXELS,
+        )
     if waiting := [file for file in files if file.is_waiting]:
         names = join_file_names(waiting, l10n)
         yield l10n.say(
@@ -134,23 +163,29 @@ def join_file_names(files: Iterable[StoredFile], l10n: Localizer) -> str:
     return ", ".join(format_file_name(file, l10n) for file in files)
 
 
-def describe_file_problem(name: str, problem: FileProblem, l10n: Localizer) -> Spans:
-    return l10n.say(
-        _PROBLEM_MESSAGES[problem],
-        name=name,
+def describe_file_problem(file: StoredFile, l10n: Localizer) -> Spans:
+    """Says why a file was not saved, and what its sender can do. It is empty for a file without a problem."""
+    if file.problem is None:
+        return ()
+    reason = l10n.say(
+        _PROBLEM_MESSAGES[file.problem],
+        name=format_file_name(file, l10n),
         limit=format_file_size(MAX_FILE_BYTES, l10n),
         most=MAX_ATTACHED_FILES,
+        png=MAX_PNG_MEGAPIXELS,
+        webp=MAX_WEBP_MEGAPIXELS,
+        jpeg=MAX_JPEG_MEGAPIXELS,
     )
+    remedy = _REMEDIES.get(file.problem)
+    if remedy is None or (remedy == _SHARE_A_LINK and file.link):
+        return reason
+    return join_sentences(reason, l10n.say(_REMEDIES[file.problem]))
 
 
 def describe_unsaved_files(files: Sequence[StoredFile], l10n: Localizer) -> Spans:
     """Explains why each file was not saved. Those that readers still get as a link come last."""
     links_last = sorted(files, key=lambda file: bool(file.link))
-    reasons = [
-        describe_file_problem(format_file_name(file, l10n), file.problem, l10n)
-        for file in links_last
-        if file.problem
-    ]
+    reasons = [describe_file_problem(file, l10n) for file in links_last]
     link_count = sum(bool(file.problem and file.link) for file in files)
     link_note = l10n.count(
         "The file is shared as a link instead. Other people may need permission to open it.",

@@ -106,5 +106,5 @@ def attach_version_file(ctx: Context, subject: EndorsementSubject) -> list[Text]
 def _describe_unsaved_file(ctx: Context, file: StoredFile) -> Spans:
     name = format_file_name(file, ctx.l10n)
     if file.problem:
-        return describe_file_problem(name, file.problem, ctx.l10n)
+        return describe_file_problem(file, ctx.l10n)
     return ctx.l10n.say("{name} was not saved because a version can only have one file.", name=name)

@@ -5,6 +5,7 @@ from sqlalchemy import Column, ForeignKey, Integer, LargeBinary, Text, text
 from bot.domain.files import FileProblem, FileState
 from store.schema.types import (
     EnumText,
+    Flag,
     Id,
     id_column,
     instant_column,
@@ -32,13 +33,16 @@ files = table(
     Column("problem", EnumText(FileProblem)),
     optional_instant_column("removed_at"),
     text_column("removal_reason"),
+    Column("thumbnail_size", Integer, nullable=False, server_default="0"),
+    Column("is_scaled_down", Flag, nullable=False, server_default="0"),
     never_reuse_ids=True,
 )
 """Members' files, without their content.
 
 - `state` says whether the content is awaited, stored, not stored or removed. `problem` says why it is not
   stored.
-- `secret` is the unguessable part of a picture's URL.
+- `secret` is the unguessable part of the URL of a picture's thumbnail. The thumbnail's bytes follow those of
+  the content in `file_chunks`.
 - `link` is the file's URL in Slack or in its sender's drive.
 - `origin` is the chat message that the file came with, and `external` identifies it within that message.
 """

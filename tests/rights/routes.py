@@ -275,6 +275,7 @@ FILES = (
     page("/files/{agendas_file}", "A motion", CONFIRMED | MEMBERS_TOKEN),
     page("/files/{unposted_file}", "Unposted", LEAD),
     page("/files/{removed_file}", "(Removed)", NOBODY),
+    page("/files/{picture_file}/thumbnail", "PNG", CONFIRMED),
     page("/pictures/{picture}", "PNG", EVERYBODY),
     page("/pictures/{unposted_picture}", "PNG", NOBODY),
     page("/files/add/update-{update}", c.FILE_NAME, CONFIRMED),

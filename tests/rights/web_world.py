@@ -236,7 +236,8 @@ class WebWorld:
             ("unposted_file", "", "unposted.pdf", "Unposted"),
         ):
             self.places[place] = str(self._keep_file(subject, name, make_pdf(text)).id)
-        self.places["picture"] = self._keep_file(update, "tents.png", make_png()).secret
+        picture = self._keep_file(update, "tents.png", make_png())
+        self.places |= {"picture": picture.secret, "picture_file": str(picture.id)}
         self.places["unposted_picture"] = self._keep_file("", "tents.png", make_png()).secret
         self._say("secretary", f"remove file {self.places['removed_file']} {contents.REMOVAL}.")
 

@@ -1,8 +1,8 @@
 """Serves the files that members have uploaded, the page about one file, and the pictures that chats fetch.
 
 Members' files need a session or an API token. The files of endorsed outputs are an exception: anybody who may
-see the board (the page “Overview”) may have them. Chat platforms fetch pictures without signing in, so a
-picture's URL contains a secret.
+see the board (the page “Overview”) may have them. Chat platforms fetch pictures without signing in, so the
+URL of a picture's thumbnail contains a secret.
 
 A file is “kept” if its content is stored. Otherwise it is still waiting to be stored, was not saved, or has
 been removed.
@@ -16,7 +16,7 @@ from starlette.routing import Route
 
 from adapters.chat.asgi import RequestRejected
 from adapters.web.api.routes import Api
-from adapters.web.file_responses import HTTP_STATUS_BY_FILE_STATE, send_file, send_picture
+from adapters.web.file_responses import HTTP_STATUS_BY_FILE_STATE, send_file, send_thumbnail
 from adapters.web.file_subjects import FileSubject, find_subject
 from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import RELATIVE_BASE_URL, Visit
@@ -34,6 +34,7 @@ def routes(site: Site, api: Api) -> list[Route]:
     return [
         Route("/files/{number:int}", partial(_download, site, api)),
         Route("/files/{number:int}/download", partial(_start_download, site)),
+        Route("/files/{number:int}/thumbnail", partial(_show_thumbnail, site)),
         Route("/pictures/{secret}", partial(_serve_picture, site)),
     ]
 
@@ -60,6 +61,15 @@ async def _start_download(site: Site, request: HttpRequest) -> Response:
     if file and file.is_kept and not file.is_picture:
         response.headers["refresh"] = f"0; url={site.root}{file.path}"
     return response
+
+
+async def _show_thumbnail(site: Site, request: HttpRequest) -> Response:
+    """Sends the thumbnail that a page shows to somebody who may download the picture."""
+    visit = await site.start_visit(request)
+    file = await _find_readable_file(site, request, visit)
+    if not (file and file.is_picture):
+        raise NoSuchPage
+    return send_thumbnail(request, site.file_storage, file)
 
 
 async def _find_readable_file(site: Site, request: HttpRequest, visit: Visit) -> StoredFile | None:
@@ -134,7 +144,7 @@ def _render_file_card(file: StoredFile, l10n: Localizer) -> Card:
 
 
 async def _serve_picture(site: Site, request: HttpRequest) -> Response:
-    """Sends the picture with the secret in the URL.
+    """Sends the thumbnail with the secret in the URL.
 
     Pictures have their own rate limit, so that a busy channel cannot keep visitors from signing in.
     """
@@ -145,7 +155,7 @@ async def _serve_picture(site: Site, request: HttpRequest) -> Response:
     if not secret.isprintable():
         raise NoSuchPage
     picture = await site.read_or_404(COMMON, lambda tx: _find_picture(tx, secret))
-    return send_picture(request, site.file_storage, picture)
+    return send_thumbnail(request, site.file_storage, picture)
 
 
 def _find_picture(tx: Transaction, secret: str) -> StoredFile | None:

@@ -1,4 +1,4 @@
-"""Pictures are turned upright, shrunk, and lose their metadata."""
+"""Pictures are turned upright, lose their metadata, and get a thumbnail. Only large ones are scaled down."""
 
 import random
 import struct
@@ -9,8 +9,9 @@ from typing import Any
 import pytest
 from PIL import ExifTags, Image, PngImagePlugin
 
-from adapters.uploads.pictures import MAX_PICTURE_BYTES, rewrite_picture
+from adapters.uploads.pictures import MAX_STORED_BYTES, MAX_THUMBNAIL_BYTES, RewrittenPicture, rewrite_picture
 from adapters.uploads.recognition import recognise
+from bot.domain.expecting import expect
 from bot.domain.files import FileProblem
 from bot.ports.files import FileNotKept
 from tests.rigs.sample_files import CAMERA, encode_picture, make_jpeg, make_png
@@ -19,10 +20,19 @@ RED = (255, 0, 0)
 BLUE = (0, 0, 255)
 
 
+def store(content: bytes) -> RewrittenPicture:
+    picture = rewrite_picture(BytesIO(content), recognise("", BytesIO(content)))
+    for copy in filter(None, (picture.whole, picture.thumbnail)):
+        assert recognise("", BytesIO(copy.content)) is copy.kind
+    return picture
+
+
 def rewrite(content: bytes) -> bytes:
-    kind, rewritten = rewrite_picture(BytesIO(content), recognise("", BytesIO(content)))
-    assert recognise("", BytesIO(rewritten)) is kind
-    return rewritten
+    return store(content).whole.content
+
+
+def open_thumbnail(content: bytes) -> Image.Image:
+    return Image.open(BytesIO(expect(store(content).thumbnail).content))
 
 
 def open_rewritten(content: bytes) -> Image.Image:
@@ -49,11 +59,45 @@ def claim_png_size(content: bytes, width: int, height: int) -> bytes:
     return content[:12] + header + struct.pack(">I", zlib.crc32(header)) + content[33:]
 
 
-def test_a_photo_is_turned_upright_and_shrunk() -> None:
-    picture = open_rewritten(make_jpeg(4000, 3000))
+def test_a_photo_and_its_thumbnail_are_upright() -> None:
+    photo = make_jpeg(4000, 3000)
 
-    assert (picture.format, picture.size) == ("JPEG", (768, 1024))
-    assert (read_colour(picture, 760, 5), read_colour(picture, 5, 5)) == (RED, BLUE)
+    for picture, size in ((open_rewritten(photo), (1500, 2000)), (open_thumbnail(photo), (768, 1024))):
+        assert (picture.format, picture.size) == ("JPEG", size)
+        assert (read_colour(picture, picture.width - 8, 5), read_colour(picture, 5, 5)) == (RED, BLUE)
+
+
+@pytest.mark.parametrize("file_format", ["JPEG", "PNG"])
+@pytest.mark.parametrize("size", [(3000, 2000), (1170, 5100)])
+def test_a_picture_of_up_to_six_megapixels_stays_whole(size: tuple[int, int], file_format: str) -> None:
+    picture = store(encode_picture(Image.new("L", size), file_format))
+
+    assert (Image.open(BytesIO(picture.whole.content)).size, picture.is_scaled_down) == (size, False)
+
+
+@pytest.mark.parametrize(
+    ("size", "file_format"),
+    [
+        *(((3001, 2000), name) for name in ("JPEG", "PNG")),
+        *(((3999, 2000), name) for name in ("JPEG", "PNG")),
+        *(((4000, 2000), name) for name in ("JPEG", "PNG")),
+        ((1170, 9000), "PNG"),
+        ((65_000, 100), "PNG"),
+        ((6000, 5000), "JPEG"),
+        ((8160, 6120), "JPEG"),
+    ],
+)
+def test_a_larger_picture_is_scaled_by_its_area(size: tuple[int, int], file_format: str) -> None:
+    picture = store(encode_picture(Image.new("L", size), file_format))
+
+    width, height = Image.open(BytesIO(picture.whole.content)).size
+    assert picture.is_scaled_down
+    assert 2_000_000 <= width * height <= 6_000_000
+    assert width / height == pytest.approx(size[0] / size[1], rel=0.02)
+
+
+def test_a_small_picture_is_its_own_thumbnail() -> None:
+    assert store(make_png(1024, 1024)).thumbnail is None
 
 
 @pytest.mark.parametrize("file_format", ["JPEG", "PNG", "WEBP"])
@@ -81,8 +125,9 @@ def test_broken_metadata_does_not_spoil_a_picture(file_format: str, exif: bytes)
 
 @pytest.mark.parametrize(("size", "shrunk"), [((2500, 1667), (1024, 683)), ((5000, 2), (1024, 1))])
 def test_a_screenshot_stays_a_png_and_keeps_its_shape(size: tuple[int, int], shrunk: tuple[int, int]) -> None:
-    picture = open_rewritten(make_png(*size, "red"))
+    picture = open_thumbnail(make_png(*size, "red"))
 
+    assert open_rewritten(make_png(*size, "red")).format == "PNG"
     assert (picture.format, picture.size) == ("PNG", shrunk)
     assert picture.getcolors() == [(shrunk[0] * shrunk[1], RED)]
 
@@ -99,15 +144,23 @@ def test_a_transparent_picture_stays_transparent(mode: str, file_format: str) ->
     assert (picture.getpixel((0, 0))[3], picture.getpixel((30, 30))[3]) == (0, 255)
 
 
-def test_a_png_that_is_too_large_for_teams_becomes_a_jpeg_on_white() -> None:
+def test_a_thumbnail_that_is_too_large_for_teams_becomes_a_jpeg_on_white() -> None:
     noise = Image.frombytes("RGB", (1024, 1024), random.Random(1).randbytes(3 * 1024 * 1024)).convert("RGBA")
     noise.paste((0, 0, 0, 0), (0, 0, 32, 32))
 
-    content = rewrite(encode_picture(noise, "PNG", compress_level=1))
+    content = expect(store(encode_picture(noise, "PNG", compress_level=1)).thumbnail).content
 
     picture = Image.open(BytesIO(content))
     assert (picture.format, read_colour(picture)) == ("JPEG", (255, 255, 255))
-    assert len(content) <= MAX_PICTURE_BYTES
+    assert len(content) <= MAX_THUMBNAIL_BYTES
+
+
+def test_a_photo_that_was_saved_as_a_png_becomes_a_jpeg() -> None:
+    noise = Image.frombytes("RGB", (1300, 1300), random.Random(1).randbytes(3 * 1300 * 1300))
+
+    content = rewrite(encode_picture(noise, "PNG", compress_level=1))
+
+    assert (Image.open(BytesIO(content)).format, len(content) <= MAX_STORED_BYTES) == ("JPEG", True)
 
 
 def test_colours_for_printing_and_16_bits_keep_their_look() -> None:
@@ -130,7 +183,7 @@ def test_only_the_first_of_several_frames_stays(file_format: str) -> None:
 def test_a_photo_with_a_hundred_million_pixels_is_accepted() -> None:
     content = claim_jpeg_size(encode_picture(Image.new("RGB", (16, 16)), "JPEG"), 12_000, 9000)
 
-    assert open_rewritten(content).size == (1024, 768)
+    assert open_thumbnail(content).size == (1024, 768)
 
 
 def test_a_picture_that_would_fill_the_memory_is_refused() -> None:

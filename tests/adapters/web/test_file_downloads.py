@@ -1,11 +1,14 @@
 """Downloads of members' files and pictures. `tests/rights` checks every kind of reader."""
 
+import hashlib
 import http.client
 import logging
 from contextlib import ExitStack, closing
+from io import BytesIO
 from pathlib import Path
 
 import pytest
+from PIL import Image
 
 from adapters.mail.render import EmailRenderer
 from adapters.program.logs import JsonFormatter
@@ -230,6 +233,31 @@ def test_a_chat_gets_a_picture_without_its_name_until_it_is_withdrawn(site: Webs
     assert "tents" not in str(page.headers)
     withdraw_update(author)
     assert site.visitor().get(picture.picture_path).status == 404
+
+
+def test_only_the_thumbnail_of_a_photo_needs_no_sign_in(site: Website) -> None:
+    author = post_update(site)
+    photo = store_file(site, "update:8", "tents.jpg", make_jpeg(3000, 2000))
+
+    thumbnail = site.visitor().get(photo.picture_path)
+
+    assert Image.open(BytesIO(thumbnail.body)).size == (683, 1024)
+    assert thumbnail.headers["content-type"] == "image/jpeg"
+    assert author.get(f"{photo.path}/thumbnail").body == thumbnail.body
+    assert site.visitor().get(f"{photo.path}/thumbnail").status == 404
+    whole = author.get(photo.path).body
+    assert Image.open(BytesIO(whole)).size == (2000, 3000)
+    assert hashlib.sha256(whole).hexdigest() == photo.sha256
+    assert site.run(lambda tx: tx.file_contents.count_bytes()) == len(whole) + len(thumbnail.body)
+
+
+def test_a_part_of_a_thumbnail_can_be_requested(site: Website) -> None:
+    author = post_update(site)
+    path = store_file(site, "update:8", "tents.jpg", make_jpeg(3000, 2000)).picture_path
+
+    part = author.request("GET", path, None, {"range": "bytes=2-9"})
+
+    assert (part.status, part.body) == (206, author.get(path).body[2:10])
 
 
 def test_a_picture_that_is_not_posted_or_is_removed_has_no_public_url(site: Website) -> None:

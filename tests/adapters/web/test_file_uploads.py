@@ -99,8 +99,8 @@ def test_every_file_is_named_as_kept_or_not_kept_on_the_subjects_page(
         (
             {"page.html": b"<html>"},
             (
-                "page.html was not saved because Plenary only stores images and PDF, Office, "
-                "OpenDocument, CSV and text files"
+                "page.html was not saved because Plenary does not store this type of file. "
+                "Use JPEG, PNG, WebP, PDF, Office, OpenDocument, CSV or plain text."
             ),
         ),
         ({"": b""}, "Choose a file first"),

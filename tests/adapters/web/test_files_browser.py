@@ -136,8 +136,8 @@ def test_the_form_works_without_scripts(file_site: Website, chromium: Browser) -
 
         assert 'File saved: Guía "verde".pdf.' in page.inner_text("#answer")
         assert (
-            "page.html was not saved because Plenary only stores images and PDF, Office, "
-            "OpenDocument, CSV and text files"
+            "page.html was not saved because Plenary does not store this type of file. "
+            "Use JPEG, PNG, WebP, PDF, Office, OpenDocument, CSV or plain text."
         ) in page.inner_text("#answer")
 
 

@@ -284,5 +284,5 @@ def test_every_picture_is_loaded_lazily_from_the_members_url_on_the_pages_own_ho
 
     page = written(Card("Title", (line, line), "en"), root="/groups")
 
-    assert page.of("img") == [{"src": "/groups/files/7", "alt": link.text, "loading": "lazy"}] * 2
+    assert page.of("img") == [{"src": "/groups/files/7/thumbnail", "alt": link.text, "loading": "lazy"}] * 2
     assert [given["href"] for given in page.of("a")] == ["/groups/files/7"] * 2
