@@ -42,6 +42,8 @@ class FileHosts:
     """Whether a request to this URL carries `token` as its bearer token."""
     token: str = field(default="", repr=False)
     retryable_statuses: frozenset[int] = RETRYABLE_STATUSES
+    unauthorised_problem: FileProblem = FileProblem.DOWNLOAD_FAILED
+    """What the status 401 means here."""
 
 
 def add_attachments(message: Written, attachments: Iterable[Run | Download]) -> Written:
@@ -63,10 +65,10 @@ def is_in_domains(url: URL, domains: Iterable[str]) -> bool:
     return url.scheme == "https" and url.port == 443 and any(host.endswith(f".{name}") for name in domains)
 
 
-def refuse_download(reason: str) -> FileNotKept:
-    """Logs the reason and returns the exception to raise. Members only learn that the download failed."""
+def refuse_download(reason: str, problem: FileProblem = FileProblem.DOWNLOAD_FAILED) -> FileNotKept:
+    """Logs the reason and returns the exception to raise. Members only learn the `problem`."""
     log.warning("a file was not downloaded", extra={"reason": reason})
-    return FileNotKept(FileProblem.DOWNLOAD_FAILED)
+    return FileNotKept(problem)
 
 
 async def stream_file(session: ClientSession, source: str, hosts: FileHosts) -> ByteStream:
@@ -124,6 +126,8 @@ def _check_response(response: ClientResponse, hosts: FileHosts) -> None:
     status = response.status
     if status >= 500 or status in hosts.retryable_statuses:
         raise Deferred(RETRY_DELAY_SECONDS, f"status {status}")
+    if status == 401:
+        raise refuse_download("status 401", hosts.unauthorised_problem)
     if status != 200:
         raise refuse_download(f"status {status}")
     is_attachment = response.headers.get("Content-Disposition", "").lower().startswith("attachment")

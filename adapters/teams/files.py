@@ -1,8 +1,10 @@
 """Reads and downloads the files that Teams gives a bot: documents in a private chat, and pasted pictures.
 
-Documents are on SharePoint, and their URLs need no token. Pictures are at the Bot Connector (Teams' REST API
-for bots), and need our token. A `Download` describes a file for a later download, and a `Run` is its name and
-link.
+Documents are on SharePoint, and are requested without a token. From 1 March 2027 SharePoint answers 401 to
+that, and also to a token that was obtained with a client secret, which is all that Plenary has. Pictures are
+at the Bot Connector (Teams' REST API for bots), and need our token.
+
+A `Download` describes a file for a later download, and a `Run` is its name and link.
 """
 
 import re
@@ -16,6 +18,7 @@ from adapters.chat.json_fields import optional_text_at
 from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection
 from adapters.teams.payloads import MAX_ID_LENGTH, Json, as_text
+from bot.domain.files import FileProblem
 from bot.domain.prose import Run
 from bot.domain.spelling import hash_text
 from bot.ports import Deferred
@@ -83,7 +86,7 @@ async def download_file(
     def is_picture(url: URL) -> bool:
         return bool(_find_picture_id(str(url), bot))
 
-    hosts = FileHosts(is_allowed)
+    hosts = FileHosts(is_allowed, unauthorised_problem=FileProblem.NOT_HANDED_OVER)
     if _find_picture_id(url, bot):
         token = await login.get_token()
         hosts = FileHosts(

@@ -25,11 +25,12 @@ _SIGNATURES = {
     re.compile(rb"(\xef\xbb\xbf)?[\s\0]*%PDF-"): file_types.PDF,
 }
 _REFUSED_SIGNATURES = {
+    re.compile(rb"GIF8[79]a.[\0-\x1f]|II\*\0|MM\0\*|BM....\0\0\0\0", re.DOTALL): FileProblem.OTHER_TYPE,
     re.compile(rb"....ftyp(avi[fs]|M4[ABP] |crx )", re.DOTALL): FileProblem.OTHER_TYPE,
     re.compile(rb"....ftyp(he[iv][cmsx]|m[is]f1)", re.DOTALL): FileProblem.HEIC,
     re.compile(rb"\0...(ftyp|moov|mdat)|RIFF....AVI |\x1aE\xdf\xa3", re.DOTALL): FileProblem.VIDEO,
 }
-"""The first match counts: AVIF, MPEG-4 audio and Canon raw files, then HEIC pictures, then videos."""
+"""The first match counts: GIF, TIFF and BMP; AVIF, MPEG-4 audio and Canon raw files; HEIC; then videos."""
 _CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x19\x1c-\x1f]")
 """Characters that text does not contain. White space, escape and the end-of-file mark of DOS are allowed."""
 _MARKUP = re.compile(
