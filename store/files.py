@@ -10,13 +10,16 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import delete, exists, select
+from sqlalchemy import ColumnElement, case, cast, delete, exists, func, select
 
 from bot.domain.files import FileProblem, FileState, StoredFile
+from bot.domain.keys import Key
 from bot.ports.viewers import COMMON
 from store.drawings import Renderings
 from store.file_contents import FileContents
 from store.schema.files import attachments, file_downloads, file_reservations, files
+from store.schema.types import Id
+from store.schema.votes import remarks
 from store.statements.queries import read_row
 from store.statements.subject import Subject
 
@@ -111,6 +114,12 @@ class Files(Subject):
         query = select(files).where(files.c.removed_at.is_(None), ~_IS_UNATTACHED)
         return self._list(read_file, query.order_by(files.c.id.desc()).limit(limit))
 
+    def list_lost_replies(self, limit: int) -> Sequence[str]:
+        """Returns the keys of replies that still have files, but have expired or lost their text."""
+        has_text = exists().where(remarks.c.id == select_subject_id(Key.REMARK), remarks.c.text != "")
+        query = select(attachments.c.subject).where(select_subject_id(Key.REMARK).is_not(None), ~has_text)
+        return self._sql.execute(query.distinct().limit(limit)).scalars().all()
+
     def attach(self, subject: str, file_id: int) -> None:
         """Attaches a file to a subject. This is idempotent."""
         with self._sql.limit_to_part(attachments, subject):
@@ -154,6 +163,13 @@ class Files(Subject):
         for table in (file_downloads, file_reservations):
             self._sql.execute(delete(table).where(table.c.file_id == file_id))
         FileContents(self._sql).delete_first_chunks(file_id)
+
+
+def select_subject_id(kind: Key) -> ColumnElement[int]:
+    """Selects the 12 of an attachment's subject "update:12", or NULL if the subject is of another kind."""
+    prefix = kind.of("")
+    number = func.substr(attachments.c.subject, len(prefix) + 1)
+    return case((attachments.c.subject.startswith(prefix), cast(number, Id)))
 
 
 def read_file(row: Any) -> StoredFile:  # noqa: ANN401 - a row

@@ -113,6 +113,10 @@ class Remarks(Subject):
     def of_update(self, update_id: int) -> Sequence[Remark]:
         return self.of_updates([update_id])[update_id]
 
+    def list_all_replies(self, update_id: int) -> Sequence[Remark]:
+        """Returns the replies to an update, including withdrawn and hidden ones."""
+        return self._list_by(_read_remark, remarks.c.update_id, update_id)
+
     def of_updates(self, update_ids: Collection[int]) -> Mapping[int, Sequence[Remark]]:
         """Returns the replies by update id, oldest first, with hidden ones but without withdrawn ones."""
         replies: dict[int, list[Remark]] = {update_id: [] for update_id in update_ids}

@@ -1,7 +1,7 @@
 """Looks up the subjects to which files can be attached, with their titles and pages.
 
-A subject is an update, a version of an output (a document that a group has produced), an agenda item, a vote
-or a meeting. It is identified by a key such as "update:12", or "output:3:2" for version 2 of output 3.
+A subject is an update, a reply, a version of an output, an agenda item, a vote or a meeting. It is
+identified by a key such as "update:12", or "output:3:2" for version 2 of output 3.
 """
 
 import re
@@ -12,6 +12,7 @@ from bot.domain.files import MAX_ATTACHED_FILES
 from bot.domain.keys import Key, split_key
 from bot.domain.votes.votes import VoteState
 from bot.facts.agenda import locate_background, was_discarded_unseen
+from bot.groups.cards.replies import name_reply
 from bot.groups.cards.updates import name_update
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
@@ -50,6 +51,7 @@ def find_subject(tx: Transaction, key: str, visit: Visit) -> FileSubject | None:
         return _find_version(tx, int(number), int(version or 0), visit)
     finders = {
         Key.UPDATE: _find_update,
+        Key.REMARK: _find_reply,
         Key.ITEM: _find_item,
         Key.VOTE: _find_vote,
         Key.MEETING: _find_meeting,
@@ -65,6 +67,15 @@ def _find_update(tx: Transaction, number: int, visit: Visit) -> FileSubject | No
     if update is None:
         return None
     return FileSubject(Key.UPDATE.of(number), name_update(tx, update, visit.l10n), f"/updates/{number}")
+
+
+def _find_reply(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:
+    reply = tx.remarks.get(number)
+    if reply is None or reply.update_id is None:
+        return None
+    return FileSubject(
+        Key.REMARK.of(number), name_reply(tx, reply, visit.l10n), f"/updates/{reply.update_id}"
+    )
 
 
 def _find_version(tx: Transaction, number: int, version: int, visit: Visit) -> FileSubject | None:

@@ -127,7 +127,7 @@ def _render_link_only_note(ctx: Context, files: str) -> Text:
     if not ctx.stores_files:
         return l10n.paragraph(*linked, style=Style.MUTED)
     if not ctx.command.takes_files:
-        reason = l10n.say("Files can only be attached to updates, reports, outputs and papers.")
+        reason = l10n.say("Files can only be attached to updates, replies, reports, outputs and papers.")
     elif ctx.request.written and ctx.request.written.downloads and not ctx.request.file_ids:
         # The files could be downloaded but got no ids, which happens if the sender may not post.
         reason = l10n.say("Only confirmed members can share files.")

@@ -206,6 +206,8 @@ def describe_attachment_subject(tx: Transaction, subject: str, l10n: Localizer) 
         case Key.UPDATE:
             group = tx.groups.get(expect(tx.updates.get(int(number))).group_id)
             return l10n.words("Attached to update {number} in {group}.", number=number, group=group)
+        case Key.REMARK if reply := tx.remarks.get(int(number)):
+            return l10n.words("Attached to a reply to update {number}.", number=expect(reply.update_id))
         case Key.VOTE:
             return l10n.words("Attached to vote {number}.", number=number)
         case Key.ITEM if item := tx.agenda.get(int(number)):

@@ -6,12 +6,11 @@ A request starts the downloads of its files with `fetch`, and waits for them. Th
 
 import asyncio
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection
 from datetime import timedelta
 
 from bot.domain.files import FileProblem
-from bot.domain.keys import join_key
-from bot.files.notices import FileNotStored
+from bot.files.notices import notify_of_unsaved_file
 from bot.ports import Store, Transaction, Undelivered
 from bot.ports.files import DueDownload, FileNotKept, FileSource, FileStorage
 from bot.ports.messenger import Connection
@@ -45,15 +44,16 @@ class FileDownloader:
         self._awaited: set[int] = set()
         """The files whose sender still waits for a reply, and learns the outcome from it."""
 
-    async def fetch(self, file_ids: Iterable[int]) -> None:
+    async def fetch(self, file_ids: Collection[int], *, has_receipt: bool = True) -> None:
         """Downloads those of the files that are queued, and waits for them.
 
-        After `REQUEST_WAIT_SECONDS` it returns, and the downloads continue in the background.
+        After `REQUEST_WAIT_SECONDS` it returns, and the downloads continue in the background. A sender who
+        gets no receipt gets a message about each failure.
         """
-        awaited_ids = set(file_ids)
+        awaited_ids = set(file_ids) if has_receipt else set()
         self._awaited |= awaited_ids
         try:
-            if tasks := [self._start(file_id) for file_id in sorted(awaited_ids)]:
+            if tasks := [self._start(file_id) for file_id in sorted(file_ids)]:
                 await asyncio.wait(tasks, timeout=REQUEST_WAIT_SECONDS)
         finally:
             self._awaited -= awaited_ids
@@ -128,6 +128,6 @@ class FileDownloader:
                 return
             tx.files.refuse(file.id, problem)
             if file.id not in self._awaited:
-                FileNotStored(file.id).send(tx, [file.member_id], key=join_key(FileNotStored.name, file.id))
+                notify_of_unsaved_file(tx, file)
 
         await self._store.run(refuse)

@@ -1,4 +1,4 @@
-"""Deletes the files that were never posted."""
+"""Deletes the files that were never posted, and those of replies whose text is gone."""
 
 from bot.domain.files import UNPOSTED_FILE_LIFETIME, FileProblem, FileState
 from bot.domain.people.retention import PersonalDataKind
@@ -22,4 +22,7 @@ def expire_files(tx: Transaction) -> bool:
         tx.files.lock(file.id)
         if not tx.files.list_subjects(file.id):  # somebody may have just posted it
             tx.files.refuse(file.id, FileProblem.EXPIRED)  # deletes the content, and keeps the row
-    return len(expired) > MAX_FILES_PER_TRANSACTION
+    lost_replies = tx.files.list_lost_replies(limit=2)
+    for subject in lost_replies[:1]:
+        tx.files.delete_attached(subject)
+    return len(expired) > MAX_FILES_PER_TRANSACTION or len(lost_replies) > 1

@@ -1,6 +1,7 @@
 """Private messages about a member's file."""
 
-from bot.domain.files import FileProblem
+from bot.domain.files import FileProblem, StoredFile
+from bot.domain.keys import join_key
 from bot.files.cards import (
     describe_attachment_subject,
     describe_unsaved_files,
@@ -10,6 +11,7 @@ from bot.files.cards import (
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
 from bot.phrases import gettext_noop
+from bot.ports import Transaction
 from bot.views import Card
 
 
@@ -30,6 +32,11 @@ class FileNotStored(Notification):
         title = l10n.words("{name} could not be saved", name=format_file_name(file, l10n))
         retry_button = None if file.problem is FileProblem.VOTE_OPENED else upload_button(subjects[0], l10n)
         return l10n.card(title, l10n.paragraph(*describe_unsaved_files([file], l10n)), retry_button)
+
+
+def notify_of_unsaved_file(tx: Transaction, file: StoredFile) -> None:
+    """Sends `FileNotStored`, once for each file."""
+    FileNotStored(file.id).send(tx, [file.member_id], key=join_key(FileNotStored.name, file.id))
 
 
 class FileRemoved(Notification):

@@ -21,12 +21,9 @@ from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
-from bot.ports.timers import TimerKind
 from bot.views import Card, Style
 
 SUGGESTION_LIFETIME = timedelta(weeks=2)
-FILE_DELETION_DELAY = timedelta(days=1)
-"""How long an update's files are kept after its chat message is deleted, as the author may undo that."""
 
 
 def suggest_draft(tx: Transaction, draft: UpdateDraft, group: Group | None, asker: Member) -> None:
@@ -34,25 +31,6 @@ def suggest_draft(tx: Transaction, draft: UpdateDraft, group: Group | None, aske
     key = join_key(UpdateSuggested.name, draft.id)
     suggestion = UpdateSuggested(draft.id, asker.id, group.id if group else None)
     suggestion.send(tx, [draft.member_id], key=key, deadline=tx.now + SUGGESTION_LIFETIME)
-
-
-def plan_file_deletion(tx: Transaction, update_id: int) -> None:
-    """Sets the timer that deletes an update's files, if it has any."""
-    if tx.files.list_attached(Key.UPDATE.of(update_id)):
-        key = Key.UPDATE.of(update_id, "files", tx.now)
-        tx.timers.set(key, TimerKind.DELETED_UPDATE, update_id, tx.now + FILE_DELETION_DELAY)
-
-
-def delete_withdrawn_update_files(tx: Transaction, update_id: int) -> None:
-    """Deletes the files of an update whose chat message was deleted, when the timer fires.
-
-    It deletes nothing if the author has restored the message. If they have deleted it again since, the files
-    are left for the timer of that second deletion.
-    """
-    tx.updates.lock(update_id)
-    update = tx.updates.get(update_id)
-    if update and update.withdrawn_at and update.withdrawn_at <= tx.now - FILE_DELETION_DELAY:
-        tx.files.delete_attached(Key.UPDATE.of(update_id))
 
 
 class UpdateSuggested(Notification):

@@ -17,9 +17,9 @@ from bot.domain.keys import Key, join_key
 from bot.facts.automatic_items import fill_upcoming_agendas
 from bot.facts.groups import list_focal_point_ids, list_member_ids, read_group_lifecycle
 from bot.facts.prompts import list_secretary_ids
+from bot.files.removal import delete_withdrawn_files
 from bot.groups.call_series import handle_call_timer, sync_series_with_group
 from bot.groups.cards.lifecycle import NOTICE_BY_STATE, GroupDormancyProposed
-from bot.groups.chat_updates import delete_withdrawn_update_files
 from bot.groups.notices import MAX_NOTICE_DELAY, GroupNotice
 from bot.groups.standing import settle_standings, warn_organisations
 from bot.groups.unrepresented import remove_unrepresented
@@ -124,7 +124,7 @@ def advance_all_groups(tx: Transaction) -> None:
 
 GROUP_TIMERS: TimerHandlers = {
     TimerKind.CALL_STEP: lambda due: handle_call_timer(due.tx, due.subject_id),
-    TimerKind.DELETED_UPDATE: lambda due: delete_withdrawn_update_files(due.tx, due.subject_id),
+    TimerKind.DELETED_UPDATE: lambda due: delete_withdrawn_files(due.tx, due.subject_id),
     TimerKind.GROUP_LIFE: lambda due: advance_group(due.tx, due.subject_id),
     TimerKind.STANDING_WARN: lambda due: warn_organisations(due.tx, due.subject_id),
     TimerKind.STANDING_SETTLE: lambda due: settle_standings(due.tx, due.subject_id),

@@ -16,9 +16,10 @@ from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_lead_ids
 from bot.facts.prompts import list_secretary_ids
 from bot.files.attaching import attach_files, list_attached_ids
+from bot.files.removal import delete_thread_files, plan_file_deletion
 from bot.groups.cards.report_messages import UpdateCopied
 from bot.groups.cards.versions import name_publication
-from bot.groups.chat_updates import UpdateDeleted, plan_file_deletion
+from bot.groups.chat_updates import UpdateDeleted
 from bot.groups.lifecycle import reactivate_group
 from bot.groups.report_drafts import has_copying_draft, list_copying_reports
 from bot.ports import Transaction
@@ -123,7 +124,7 @@ def withdraw_update(ctx: Context, update: Update, hidden_reason: str | None = No
         UpdateDeleted(update.id).send(ctx.tx, [update.member_id], key=key)
         plan_file_deletion(ctx.tx, update.id)
     else:
-        ctx.tx.files.delete_attached(Key.UPDATE.of(update.id))
+        delete_thread_files(ctx.tx, update.id)
     if not update.is_report:
         withdrawn_update = expect(ctx.tx.updates.get(update.id))  # `update` still has the state from before
         _notify_of_copies(ctx.tx, withdrawn_update)
@@ -132,7 +133,7 @@ def withdraw_update(ctx: Context, update: Update, hidden_reason: str | None = No
 def make_withdrawal_final(ctx: Context, update: Update, hidden_reason: str | None = None) -> None:
     """Makes the withdrawal final for an update whose chat message was deleted, and deletes its files."""
     ctx.tx.updates.make_withdrawal_final(update.id, hidden_reason)
-    ctx.tx.files.delete_attached(Key.UPDATE.of(update.id))
+    delete_thread_files(ctx.tx, update.id)
 
 
 def name_removal_event(update: Update, hidden_reason: str | None) -> str:

@@ -109,8 +109,13 @@ def offer_as_reply(intent: Intent, ctx: Context) -> Intent:
     text = convert_to_markdown(ctx, intent.args.by_name.get("text", ""))
     if not 0 < len(text) <= MAX_BUTTON_ARGUMENT_LENGTH:
         return intent
+    return replace(intent, alternatives=(*list_reply_offers(ctx, text), *intent.alternatives))
+
+
+def list_reply_offers(ctx: Context, text: str) -> tuple[Button, ...]:
+    """Returns a *Reply to …* button for each update that the sender's message may answer."""
     updates = _list_answerable_updates(ctx)
-    buttons = (
+    return tuple(
         Button(
             _format_reply_label(ctx, update, updates),
             REPLY_COMMAND,
@@ -118,7 +123,6 @@ def offer_as_reply(intent: Intent, ctx: Context) -> Intent:
         )
         for update in updates
     )
-    return replace(intent, alternatives=(*buttons, *intent.alternatives))
 
 
 def note_other_uses(intent: Intent) -> Intent:

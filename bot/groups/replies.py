@@ -13,6 +13,7 @@ from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Target
 from bot.domain.votes.remarks import Remark, RemarkKind
+from bot.files.attaching import attach_offered_files, list_offered_ids
 from bot.groups.cards import replies as cards
 from bot.groups.cards.replies import UpdateReplied
 from bot.ports import Transaction
@@ -32,7 +33,7 @@ def build_reply_target(ctx: Context) -> Target:
 
 
 def add_reply(ctx: Context, update: Update, text: str) -> Remark:
-    """Stores a reply and returns it. If the sender has just sent the same, it returns that one.
+    """Stores a reply with the request's files, and returns it. A repetition returns the first one.
 
     If the request is the edit of a chat message, it changes the reply that was made from that message.
     """
@@ -41,18 +42,33 @@ def add_reply(ctx: Context, update: Update, text: str) -> Remark:
     place = remarks.find_place_under(ctx, Key.UPDATE.of(update.id))
     existing_reply = tx.remarks.find_by_message(place) if place else None
     if existing_reply:
-        return remarks.reword_remark(tx, existing_reply, text)
+        return edit_reply(ctx, existing_reply, text)
     earlier_replies = tx.remarks.of_update(update.id)
     if place is None:
-        duplicate = remarks.find_repeated_remark(ctx, earlier_replies, RemarkKind.COMMENT, text)
+        with_same_files = (reply for reply in earlier_replies if _has_offered_files(ctx, reply))
+        duplicate = remarks.find_repeated_remark(ctx, with_same_files, RemarkKind.COMMENT, text)
         if duplicate:
             return duplicate
     reply = expect(tx.remarks.add_reply(update.id, ctx.member.id, ctx.member.organisation_id, text, place))
+    attach_offered_files(ctx, Key.REMARK.of(reply.id))
     _show_sharing_note(tx, update)
     # Show the reply in the threads, except the one in which it was written, and log it as "replied".
     remarks.publish_remark(tx, reply, "replied")
     _notify_of_reply(tx, update, reply, earlier_replies)
     return reply
+
+
+def edit_reply(ctx: Context, reply: Remark, text: str) -> Remark:
+    """Changes a reply's text, and adds the request's files unless the reply stays hidden."""
+    edited = remarks.reword_remark(ctx.tx, reply, text)
+    if edited.is_visible and expect(ctx.tx.updates.get(expect(reply.update_id))).withdrawn_at is None:
+        attach_offered_files(ctx, Key.REMARK.of(reply.id))
+    return edited
+
+
+def _has_offered_files(ctx: Context, reply: Remark) -> bool:
+    subject = Key.REMARK.of(reply.id)
+    return all(subject in ctx.tx.files.list_subjects(file_id) for file_id in list_offered_ids(ctx))
 
 
 def _show_sharing_note(tx: Transaction, update: Update) -> None:

@@ -32,7 +32,7 @@ def may_all_members_read(tx: Transaction, file: StoredFile) -> bool:
 
 def is_posted(tx: Transaction, file: StoredFile) -> bool:
     """Whether the file is attached to something that has not been withdrawn."""
-    return any(not _is_withdrawn(tx, subject) for subject in tx.files.list_subjects(file.id))
+    return any(not is_withdrawn(tx, subject) for subject in tx.files.list_subjects(file.id))
 
 
 def _may_read_subject(tx: Transaction, actor: Actor, subject: str) -> bool:
@@ -47,7 +47,7 @@ def _is_for_all_members(tx: Transaction, subject: str) -> bool:
     draft's reading material. They may read anything else unless it was withdrawn.
     """
     draft = _find_draft(tx, subject)
-    return was_on_agenda(tx, draft) if draft else not _is_withdrawn(tx, subject)
+    return was_on_agenda(tx, draft) if draft else not is_withdrawn(tx, subject)
 
 
 def _find_draft(tx: Transaction, subject: str) -> Vote | None:
@@ -56,15 +56,18 @@ def _find_draft(tx: Transaction, subject: str) -> Vote | None:
     return vote if vote and vote.state is VoteState.DRAFT else None
 
 
-def _is_withdrawn(tx: Transaction, subject: str) -> bool:
-    """Whether the subject is a withdrawn update, or a vote that was discarded before others saw it.
+def is_withdrawn(tx: Transaction, subject: str) -> bool:
+    """Whether the subject is a withdrawn update or reply, or a vote that was discarded before others saw it.
 
-    An update or vote that does not exist counts as withdrawn.
+    One that does not exist counts as withdrawn.
     """
     kind, number = split_key(subject)
     if kind == Key.UPDATE:
         update = tx.updates.get(int(number))
         return update is None or update.withdrawn_at is not None
+    if kind == Key.REMARK:
+        reply = tx.remarks.get(int(number))
+        return not (reply and reply.is_visible and reply.text) or is_withdrawn(tx, reply.subject)
     if kind == Key.VOTE:
         vote = tx.votes.get(int(number))
         return vote is None or was_discarded_unseen(tx, vote)

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.domain.keys import Key, join_key
+from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Member
 from bot.domain.people.retention import ERASURE_DELAY, INACTIVITY_NOTICE, PersonalDataKind
 from bot.facts.channel_people import leave_out_erased_member
@@ -133,7 +133,7 @@ def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> Non
         leave_organisation(tx, person, organisation, localizers, actor_id=person.id)
     tx.people.remove_roles(person.id)
     leave_out_erased_member(tx, person)  # so that they are not added again from a channel that they are in
-    _delete_unposted_files(tx, person.id)
+    _delete_personal_files(tx, person.id)
     tx.erasures.erase(person.id, _format_placeholder_name(tx, localizers))
     # After an erasure, published minutes may be missing from the search index.
     schedule_minutes_indexing(tx)
@@ -142,13 +142,16 @@ def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> Non
         FilesLeftBehind(person.id).send(tx, list_secretary_ids(tx), key=join_key("files-left", person.id))
 
 
-def _delete_unposted_files(tx: Transaction, member_id: int) -> None:
-    """Deletes the member's files that are not attached to anything.
+def _delete_personal_files(tx: Transaction, member_id: int) -> None:
+    """Deletes the member's files that are not attached to anything, or only to replies, which are erased too.
 
     It skips a file that was already removed, because only a hash is left in that file's row.
     """
     for file in tx.files.list_by_member(member_id):
         tx.files.lock(file.id)
+        for subject in tx.files.list_subjects(file.id):
+            if split_key(subject)[0] == Key.REMARK:
+                tx.files.detach(subject, file.id)
         if file.removed_at is None and not tx.files.list_subjects(file.id):
             tx.files.delete(file.id)
 
@@ -166,9 +169,8 @@ def erase_expired(tx: Transaction) -> None:
     """
     # A "left-out" account is in a club's channel, but must not be offered as a new member. It expires too.
     tx.channel_people.prune_left_out()
+    has_more_rows = tx.retention.prune(tx.community.keep, BATCH_SIZE)
     has_more_files = expire_files(tx)
-    retention_periods = tx.community.keep
-    has_more_rows = tx.retention.prune(retention_periods, BATCH_SIZE)
     if has_more_rows or has_more_files:
         next_run_at = tx.now
     else:

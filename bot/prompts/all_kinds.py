@@ -25,6 +25,7 @@ from bot.groups.cards.news_requests import UpdateReminder, UpdateRequested
 from bot.groups.cards.news_schedules import ScheduledUpdateRequest
 from bot.groups.cards.replies import (
     RemarkCut,
+    RemarkFileLinked,
     RemarkFileNotShared,
     ReplyHidden,
     ReplyNotShared,
@@ -249,6 +250,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     PublishMinutesNotice,
     RemarkCut,
     RemarkFileNotShared,
+    RemarkFileLinked,
     ReplyHidden,
     ReplyNotShared,
     ResultChallenged,

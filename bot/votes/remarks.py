@@ -22,6 +22,7 @@ from bot.facts import votes as facts
 from bot.facts.channels import find_thread_key
 from bot.facts.minutes import find_minutes_of
 from bot.facts.privacy import is_hidden
+from bot.files.removal import plan_file_deletion
 from bot.ports import Transaction
 from bot.ports.viewers import ChannelViewer
 from bot.votes.cards.minutes_news import MinutesCommented
@@ -207,7 +208,12 @@ def withdraw_remark(tx: Transaction, remark: Remark, *, is_deleted: bool = False
 
     `is_deleted` means that the author has only deleted its chat message, and can restore the remark with
     *Undo*. If the remark is also withdrawn in any other way, it stays withdrawn after that *Undo*.
+    A reply's files are deleted at once, unless that *Undo* is still possible.
     """
+    if not is_deleted:
+        tx.files.delete_attached(Key.REMARK.of(remark.id))
+    elif remark.update_id:
+        plan_file_deletion(tx, remark.update_id)
     if remark.withdrawn_at is None:
         tx.remarks.withdraw(remark.id, is_deleted=is_deleted)
         return _log_change(tx, remark, "remark-withdrawn")
@@ -222,8 +228,9 @@ def restore_remark(tx: Transaction, remark: Remark) -> None:
 
 
 def hide_remark(tx: Transaction, remark: Remark, reason: str) -> Remark:
-    """Hides a remark everywhere except in the chat message that the author wrote."""
+    """Hides a remark everywhere except in the chat message that the author wrote, and deletes its files."""
     tx.remarks.hide(remark.id, reason)
+    tx.files.delete_attached(Key.REMARK.of(remark.id))
     return _log_change(tx, remark, "remark-hidden")
 
 

@@ -10,6 +10,7 @@ from sqlalchemy import (
     Column,
     ColumnElement,
     CompoundSelect,
+    Select,
     Table,
     Text,
     and_,
@@ -107,19 +108,22 @@ def _is_hidden_background(hidden: Hidden) -> ColumnElement[bool]:
     return and_(backgrounds.c.about == Key.VOTE.value, of_hidden_vote(hidden))
 
 
+def _select_key(kind: Key) -> Select[Any]:
+    return select(literal(kind.of("")).concat(cast(_TABLES_BY_KEY[kind].c.id, Text)))
+
+
 def _select_keys(hidden: Hidden, *kinds: Key) -> CompoundSelect[Any]:
     """Selects the keys, such as "update:12", of the hidden things of these kinds."""
-    tables = ((kind, _TABLES_BY_KEY[kind]) for kind in kinds)
-    return union_all(
-        *(
-            select(literal(kind.of("")).concat(cast(table.c.id, Text))).where(HIDDEN_ROWS[table](hidden))
-            for kind, table in tables
-        )
-    )
+    return union_all(*(_select_key(kind).where(HIDDEN_ROWS[_TABLES_BY_KEY[kind]](hidden)) for kind in kinds))
 
 
 def _is_hidden_attachment(hidden: Hidden) -> ColumnElement[bool]:
-    return _attachments.c.subject.in_(_select_keys(hidden, Key.UPDATE, Key.VOTE))
+    """Only replies have files among the remarks, and this finds those without reading all remarks."""
+    remarks = vote_tables.remarks
+    update_ids = select(_updates.c.id).where(_updates.c.group_id.in_(hidden.group_ids))
+    reply_keys = _select_key(Key.REMARK).where(remarks.c.update_id.in_(update_ids))
+    subject = _attachments.c.subject
+    return or_(subject.in_(_select_keys(hidden, Key.UPDATE, Key.VOTE)), subject.in_(reply_keys))
 
 
 def _is_hidden_file(hidden: Hidden) -> ColumnElement[bool]:

@@ -491,6 +491,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "reply-unconfirmed": lambda w: w.reply()[0],
     "remark-cut": lambda _: 1500,
     "remark-file": lambda _: 0,
+    "remark-file-linked": lambda _: 0,
     "tie": lambda w: w.chair_body().vote(VoteState.CLOSED, result=Result.TIED, tie_break=True),
     "lot": lambda w: w.chair_body().vote(VoteState.CLOSED, result=Result.TIED, kind=Kind.IRV),
     "no-result": lambda w: w.vote(VoteState.CLOSED, result=Result.NO_QUORUM),

@@ -382,6 +382,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         },
         "reply update": {"-": Row((str(world.update), "Well done."), SEEING)},
         "replies": {"-": Row((str(world.update),), SEEING)},
+        "share-reply": {"-": Row(("Well done.",), EVERYONE)},
         "share-message": {"-": Row(("Well done.",), EVERYONE)},  # the thread decides
         "restore-message": {"-": Row((), EVERYONE)},  # the message decides
         "attach-files": {"-": Row((), EVERYONE)},

@@ -21,7 +21,7 @@ from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
 from adapters.web.uploads import Upload, Uploads, predict_problems
 from adapters.web.visits import RELATIVE_BASE_URL, Visit
-from bot.domain.files import MAX_FILE_BYTES, FileProblem
+from bot.domain.files import MAX_FILE_BYTES, FileProblem, StoredFile
 from bot.domain.keys import Key
 from bot.files.attaching import count_files
 from bot.files.cards import (
@@ -33,7 +33,9 @@ from bot.files.cards import (
     render_file_receipt,
 )
 from bot.home.commands.files import ADD_FILE_COMMAND
+from bot.home.file_rights import is_withdrawn
 from bot.phrases import Localizer, gettext_noop
+from bot.ports import Transaction
 from bot.requests import Args, Reply
 from bot.views import Card, Text
 
@@ -78,7 +80,7 @@ async def _render_page(
     site: Site, visit: Visit, subject: FileSubject, obstacle: Obstacle | None, status: int
 ) -> Response:
     l10n = visit.l10n
-    attached = await site.read(visit.viewer, lambda tx: tx.files.list_attached(subject.key))
+    attached = await site.read(visit.viewer, lambda tx: _list_readable_files(tx, subject))
     rows = [
         {
             "file": file,
@@ -104,6 +106,11 @@ async def _render_page(
     )
 
 
+def _list_readable_files(tx: Transaction, subject: FileSubject) -> list[StoredFile]:
+    """The files of a deleted chat message are kept for a day, but even their names are withdrawn."""
+    return [] if is_withdrawn(tx, subject.key) else tx.files.list_attached(subject.key)
+
+
 async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obstacle | None:
     """Returns the reason why the reader cannot add any file at the moment, or None."""
     l10n = visit.l10n
@@ -118,7 +125,8 @@ async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obst
         return Obstacle(l10n.card(l10n.words("You cannot add a file here"), cause, *details), 403)
     if await site.read(visit.viewer, lambda tx: count_files(tx, subject.key)) >= subject.max_files:
         limit_text = _describe_file_limit(subject, l10n)
-        remedy = l10n.text("To add another file, remove one first.") if subject.kind == Key.UPDATE else None
+        is_post = subject.kind in (Key.UPDATE, Key.REMARK)
+        remedy = l10n.text("To add another file, remove one first.") if is_post else None
         return Obstacle(l10n.card(l10n.words("The file limit has been reached"), limit_text, remedy), 409)
     return await _find_space_obstacle(site, size=0, l10n=l10n)
 

@@ -19,12 +19,13 @@ from bot.domain.spelling import read_number
 from bot.domain.votes.remarks import Remark
 from bot.facts.people import describe_via
 from bot.files.attaching import count_files
+from bot.files.cards import upload_button
 from bot.groups.cards import updates as cards
 from bot.groups.cards.replies import can_reply
 from bot.groups.cards.update_lists import fit_content
 from bot.ports import Transaction
 from bot.views import Element, Link, Prose, Text, plain
-from bot.votes.cards.remarks import render_remark_buttons, render_remark_text
+from bot.votes.cards.remarks import render_remark_buttons, render_remark_content
 
 MAX_POSTS_PER_PAGE = 6
 MAX_POSTS_BYTES = 20_000
@@ -133,13 +134,15 @@ def describe_reply(
     `is_listed` is for a list of updates, where a long reply is cut and only its author gets buttons.
     """
     l10n = visit.l10n
-    content: list[Element] = [render_remark_text(reply, l10n)]
+    content = render_remark_content(tx, reply, l10n, RELATIVE_BASE_URL)
     fitting_content = (
         fit_content(content, MAX_LISTED_REPLY_BYTES, estimate_html_bytes) if is_listed else content
     )
     has_buttons = not is_listed or reply.member_id == expect(visit.member).id
     rows = render_remark_buttons(reply, l10n, actor, update.group_id) if has_buttons else ()
     buttons = [button for row in rows for button in row.buttons]
+    if visit.stores_files and reply.is_visible and reply.member_id == expect(visit.member).id:
+        buttons.append(upload_button(Key.REMARK.of(reply.id), l10n))
     details = (format_age(reply.at, tx.now, visit), l10n.words("edited") if reply.edited_at else "")
     return {
         "author": tx.people.member(reply.member_id).name,

@@ -31,6 +31,9 @@ MAX_REMARK_LENGTH: Mapping[RemarkKind, int] = {
     RemarkKind.UNCLEAR: 500,
 }
 
+FILES_ONLY_TEXT = "📎"
+"""The text of a reply that has only files. An empty text would mean that its author's data was erased."""
+
 
 @dataclass(frozen=True, slots=True)
 class RemarkOrigin:

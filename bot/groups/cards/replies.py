@@ -11,12 +11,14 @@ from dataclasses import replace
 
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
+from bot.domain.keys import Key
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Actor
 from bot.domain.votes.remarks import MAX_REMARK_LENGTH, Remark, RemarkKind
 from bot.facts.groups import list_lead_ids
 from bot.facts.people import name_organisation
 from bot.facts.privacy import is_hidden
+from bot.files.cards import upload_button
 from bot.groups.cards.privacy import describe_reply_readers
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Redraw
@@ -40,7 +42,7 @@ from bot.votes.cards.remarks import (
     describe_remark_time,
     render_remark,
     render_remark_buttons,
-    render_remark_text,
+    render_remark_content,
     render_unavailable_reply,
 )
 
@@ -76,17 +78,26 @@ def show_replies_button(update: Update, count: int, l10n: Localizer) -> Button:
 
 
 def render_replies(
-    tx: Transaction, update: Update, replies: Sequence[Remark], l10n: Localizer, actor: Actor | None = None
+    tx: Transaction,
+    update: Update,
+    replies: Sequence[Remark],
+    l10n: Localizer,
+    url: str,
+    actor: Actor | None = None,
 ) -> list[tuple[Element, ...]]:
-    """Returns the elements of each reply: its author, time and text, and any buttons for `actor`."""
+    """Returns the elements of each reply: its author, time, text and files, and any buttons for `actor`."""
     return [
         (
             l10n.paragraph(*join_facts(_format_author(tx, reply), describe_remark_time(reply, l10n))),
-            render_remark_text(reply, l10n),
+            *render_remark_content(tx, reply, l10n, url),
             *(render_remark_buttons(reply, l10n, actor, update.group_id) if actor else ()),
         )
         for reply in replies
     ]
+
+
+def name_reply(tx: Transaction, reply: Remark, l10n: Localizer) -> str:
+    return l10n.words("Reply from {person}", person=tx.people.member(reply.member_id).name)
 
 
 def _format_author(tx: Transaction, reply: Remark) -> Spans:
@@ -126,19 +137,30 @@ def quote_update(tx: Transaction, update: Update, l10n: Localizer) -> Text:
     return l10n.paragraph(excerpt, style=Style.MUTED) if excerpt else render_about_line(tx, update, l10n)
 
 
-def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Localizer) -> Card:
+def render_own_remark(
+    tx: Transaction, remark: Remark, author: Actor, l10n: Localizer, url: str, *, takes_files: bool
+) -> Card:
     """Renders a reply, a comment on a vote or a ballot's reason, for its author's private conversation."""
     update = tx.updates.get(remark.update_id) if remark.update_id else None
     if update and update.withdrawn_at:
         return render_unavailable_reply(l10n)
-    card = render_remark(tx, remark, l10n)
+    card = render_remark(tx, remark, l10n, url)
     if update is None:  # the remark is about a vote
         comments_button = l10n.button("Read comments", "comments", str(remark.vote_id))
         return l10n.card(card.title, *card.body, comments_button)
-    rows = render_remark_buttons(remark, l10n, author, update.group_id) if remark.is_visible else ()
-    buttons = (button for row in rows for button in row.buttons)
-    read_button = l10n.button("Read replies", "replies", str(update.id))
-    return l10n.card(card.title, render_about_line(tx, update, l10n), *card.body, *buttons, read_button)
+    buttons = list_reply_buttons(update, remark, author, l10n, takes_files=takes_files)
+    return l10n.card(card.title, render_about_line(tx, update, l10n), *card.body, *buttons)
+
+
+def list_reply_buttons(
+    update: Update, reply: Remark, reader: Actor, l10n: Localizer, *, takes_files: bool
+) -> list[Button]:
+    """Returns the buttons for one reply in a private message. `takes_files` gives its author *Add a file*."""
+    rows = render_remark_buttons(reply, l10n, reader, update.group_id) if reply.is_visible else ()
+    buttons = [button for row in rows for button in row.buttons]
+    if takes_files and reply.is_visible and reply.member_id == reader.member_id:
+        buttons.append(upload_button(Key.REMARK.of(reply.id), l10n))
+    return [*buttons, l10n.button("Read replies", "replies", str(update.id))]
 
 
 def build_reply_form(tx: Transaction, update: Update, l10n: Localizer, initial_text: str = "") -> Form:
@@ -206,7 +228,7 @@ class UpdateReplied(Notification):
         for reply in replies[:MAX_REPLIES_PER_MESSAGE]:
             if len(author_ids) > 1:
                 body.append(l10n.paragraph(*_format_author(tx, reply)))
-            body.append(render_remark_text(reply, l10n))
+            body += render_remark_content(tx, reply, l10n, ctx.url)
         left_out_count = len(replies) - MAX_REPLIES_PER_MESSAGE
         card = l10n.card(
             _format_replied_title(tx, update, replies, reader, l10n),
@@ -338,7 +360,22 @@ class RemarkFileNotShared(Notification):
         return ctx.l10n.card(
             ctx.l10n.words("Your file is only visible in the thread where you posted it"),
             ctx.l10n.text(
-                "Replies cannot include attachments, so people outside the channel where you replied will "
-                "not see your file. Add a link instead."
+                "Your file was not saved, so people outside the channel where you replied will not see it. "
+                "Add a link instead."
+            ),
+        )
+
+
+class RemarkFileLinked(Notification):
+    """Tells the writer of a message in a thread that others get only a link to its file."""
+
+    name = "remark-file-linked"
+    redraw = Redraw.BUTTONS_ONLY
+
+    def render(self, ctx: RenderContext) -> Card:
+        return ctx.l10n.card(
+            ctx.l10n.words("Only a link to your file was shared"),
+            ctx.l10n.text(
+                "People outside the channel where you replied may need permission to open the file."
             ),
         )

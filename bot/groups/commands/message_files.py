@@ -24,8 +24,8 @@ from bot.domain.policy import Action, Target
 from bot.domain.prose import Run
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
-from bot.domain.votes.remarks import MAX_REMARK_LENGTH, Remark
-from bot.files.attaching import list_offered_files
+from bot.domain.votes.remarks import FILES_ONLY_TEXT, MAX_REMARK_LENGTH, Remark
+from bot.files.attaching import attach_files, count_files, list_offered_files
 from bot.files.removal import remove_file
 from bot.groups import publishing
 from bot.requests import Reply
@@ -48,7 +48,7 @@ _ACTIONS = (Action.BASICS, Action.EDIT_UPDATE, Action.EDIT_REMARK)
     never_asks=True,
     takes_files=True,
 )
-def attach_files(ctx: Context) -> Reply:
+def attach_late_files(ctx: Context) -> Reply:
     """Adds files that have arrived late to the update, preview or comment that their message became.
 
     The refusal does not name the files, because the command handler lists those that it has not kept.
@@ -115,7 +115,7 @@ def _remove_stored_files(ctx: Context, removed_refs: set[str]) -> bool:
     ]
     for file in deleted_files:
         subject_kinds = {kind for kind, _ in map(split_key, ctx.tx.files.list_subjects(file.id))}
-        if subject_kinds <= {Key.UPDATE} and file.removed_at is None:
+        if subject_kinds <= {Key.UPDATE, Key.REMARK} and file.removed_at is None:
             remove_file(ctx, file)
     return bool(deleted_files)
 
@@ -129,8 +129,8 @@ def _find_sole_link(ctx: Context, line: str) -> str:
 def _change_text(ctx: Context, change: Callable[[str], str], added_files: Sequence[StoredFile] = ()) -> bool:
     """Applies `change` to the Markdown of the update, draft or comment that the chat message became.
 
-    `added_files` are attached to an update or a draft. A comment gets only their links. Returns False if the
-    message became none of these.
+    `added_files` are attached to an update, a draft or a reply. A comment on a vote gets only their links.
+    Returns False if the message became none of these.
     """
     ctx.authorise(Action.BASICS)
     origin = ctx.request.origin
@@ -150,6 +150,12 @@ def _change_text(ctx: Context, change: Callable[[str], str], added_files: Sequen
         content = replace(draft.content, text=change(draft.text), file_ids=all_ids)
         ctx.tx.update_drafts.change(draft.id, content)
         has_update_or_draft = True
+    if remark and remark.is_visible and remark.update_id:
+        attach_files(ctx.tx, Key.REMARK.of(remark.id), file_ids)
+        has_files = count_files(ctx.tx, Key.REMARK.of(remark.id)) > 0
+        text = change("" if remark.text == FILES_ONLY_TEXT else remark.markdown)
+        _change_remark(ctx, remark, text or (FILES_ONLY_TEXT if has_files else ""))
+        return True
     if remark and remark.is_visible:
         links = tuple(Run(file.name or file.link, url=file.link) for file in added_files)
         _change_remark(ctx, remark, append_file_links(change(remark.markdown), links))

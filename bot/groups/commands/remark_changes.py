@@ -20,10 +20,11 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.remarks import Remark, check_remark, find_right_to_hide
 from bot.facts.votes import read_vote
+from bot.files.attaching import count_files
 from bot.groups.cards.replies import ReplyHidden, render_about_line
 from bot.groups.commands.replies import show_reply
 from bot.requests import Reply
-from bot.views import Form
+from bot.views import Form, Text
 from bot.votes import remarks as remark_steps
 from bot.votes.cards import questions, remark_forms
 from bot.votes.cards.notices import VoteRemarkHidden
@@ -118,6 +119,7 @@ def withdraw_remark(ctx: Context) -> Reply:
         ctx.confirm(
             ctx.l10n.words("Withdraw what you wrote?"),
             ctx.l10n.prose(remark.markdown),
+            _warn_of_files(ctx, remark),
             yes=ctx.l10n.words("Withdraw"),
             erases=True,
             quotes=Key.REMARK.of(remark.id),  # keeps the question up to date if the remark changes
@@ -151,6 +153,7 @@ def hide_remark(ctx: Context) -> Reply:
     remark = _require_remark(ctx)
     update = _find_update(ctx, remark)
     was_already_gone = not remark.is_visible or (update and update.withdrawn_at)
+    files_warning = _warn_of_files(ctx, remark)
     remark = remark_steps.hide_remark(ctx.tx, remark, check_reason(ctx.text("reason")))
     key = join_key("hidden", remark.id, ctx.now)
     # Notify the author, unless they have hidden it themselves.
@@ -164,10 +167,16 @@ def hide_remark(ctx: Context) -> Reply:
         ctx.l10n.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
         None if was_already_gone else ctx.l10n.prose(remark.markdown),
         ctx.l10n.text("Reason: {reason}", reason=remark.hidden),
+        files_warning,
         yes=ctx.l10n.words("Hide"),
         erases=True,
     )
     return _show_changed_remark(ctx, ctx.l10n.words("Hidden"), remark)
+
+
+def _warn_of_files(ctx: Context, remark: Remark) -> Text | None:
+    has_files = count_files(ctx.tx, Key.REMARK.of(remark.id)) > 0
+    return ctx.muted("The attachments will be deleted.") if has_files else None
 
 
 def _require_remark(ctx: Context) -> Remark:

@@ -12,18 +12,20 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
+from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
-from bot.domain.policy import Action
+from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
-from bot.domain.votes.remarks import Remark
+from bot.domain.votes.remarks import FILES_ONLY_TEXT, Remark
 from bot.facts.privacy import refuse_outsider
+from bot.files.attaching import list_offered_ids
 from bot.groups import replies
 from bot.groups.cards import replies as cards
 from bot.groups.cards.privacy import describe_reply_readers
 from bot.requests import Reply
-from bot.views import Form, Style
-from bot.votes.cards.remarks import render_remark_buttons, render_remark_text, render_unavailable_reply
+from bot.views import Element, Form, Style
+from bot.votes.cards.remarks import render_remark_content, render_remark_text, render_unavailable_reply
 from bot.votes.commands.remarks import REMARK_TEXT_PARAM
 
 router = Router()
@@ -85,22 +87,23 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form=_build_form,
     never_asks=True,
     requires=_require_can_reply,
+    takes_files=True,
 )
 def reply_to_update(ctx: Context) -> Reply:
     update = _require_update(ctx)
     text = ctx.text("text")
-    if not text:
+    if not (text or list_offered_ids(ctx)):
         return Reply(open_form(ctx, ctx.raw_values))
     l10n = ctx.l10n
     # The sender sees this question only if the parser has guessed the command.
     ctx.propose(
         l10n.words("Post this reply?"),
         cards.render_about_line(ctx.tx, update, l10n),
-        l10n.prose(text),
+        l10n.prose(text) if text else None,
         l10n.paragraph(describe_reply_readers(ctx.tx.groups.get(update.group_id), l10n), style=Style.MUTED),
         yes=l10n.words("Post reply"),
     )
-    reply = replies.add_reply(ctx, update, text)
+    reply = replies.add_reply(ctx, update, text or FILES_ONLY_TEXT)
     return show_reply(ctx, l10n.words("Your reply has been posted"), update, reply)
 
 
@@ -116,13 +119,17 @@ def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply
     """
     if update.withdrawn_at is not None:
         return _show_unavailable(ctx)
-    rows = render_remark_buttons(reply, ctx.l10n, ctx.actor, update.group_id) if reply.is_visible else ()
+    if list_offered_ids(ctx):  # the receipt gets a note about these files instead
+        content: list[Element] = (
+            [] if reply.text == FILES_ONLY_TEXT else [render_remark_text(reply, ctx.l10n)]
+        )
+    else:
+        content = render_remark_content(ctx.tx, reply, ctx.l10n, ctx.url)
     return ctx.show(
         title,
         cards.render_about_line(ctx.tx, update, ctx.l10n),
-        render_remark_text(reply, ctx.l10n),
-        *(button for row in rows for button in row.buttons),
-        ctx.button("Read replies", "replies", str(update.id)),
+        *content,
+        *cards.list_reply_buttons(update, reply, ctx.actor, ctx.l10n, takes_files=ctx.stores_files),
         quotes=Key.REMARK.of(reply.id) if reply.is_visible else "",
     )
 
@@ -158,7 +165,7 @@ def list_replies(ctx: Context) -> Reply:
         reply for reply in ctx.tx.remarks.of_update(update.id) if not before_id or reply.id < before_id
     ]
     page = matching_replies[-REPLIES_PER_PAGE:]
-    rows = cards.render_replies(ctx.tx, update, page, ctx.l10n, ctx.actor)
+    rows = cards.render_replies(ctx.tx, update, page, ctx.l10n, ctx.url, ctx.actor)
     older_button = None
     if len(matching_replies) > REPLIES_PER_PAGE:
         older_button = ctx.button("Earlier replies", "replies", str(update.id), "before", str(page[0].id))
@@ -172,3 +179,16 @@ def list_replies(ctx: Context) -> Reply:
         # This key stands for all replies to the update.
         quotes=Key.THREAD.of(update.id),
     )
+
+
+def require_reply_for_file(ctx: Context, reply_id: int) -> tuple[str, str]:
+    """Returns the key and the title of a reply. Refuses unless it is the sender's, and others can read it."""
+    reply = ctx.tx.remarks.get(reply_id)
+    if reply is None or reply.update_id is None:
+        raise Refusal("You cannot add a file here.")
+    ctx.authorise(Action.EDIT_REMARK, Target(member_id=reply.member_id))
+    update = expect(ctx.tx.updates.get(reply.update_id))
+    ctx.tx.groups.lock(update.group_id)
+    if update.withdrawn_at or not reply.is_visible:
+        raise Refusal("This text is no longer available.")
+    return Key.REMARK.of(reply.id), cards.name_reply(ctx.tx, reply, ctx.l10n)

@@ -3,6 +3,8 @@
 The parser chooses this command for such messages. Storing one as a *remark* shares it with members who are
 not in that channel. Plenary does not answer in the thread, so the writer gets a private message about
 anything that is not shared.
+
+It has two names, because a reply keeps the files of its message, and a comment only links to them.
 """
 
 from collections.abc import Callable
@@ -17,10 +19,18 @@ from bot.domain.markdown_writing import write_markdown
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
-from bot.domain.votes.remarks import MAX_REMARK_LENGTH, RemarkKind, accepts_comments
+from bot.domain.votes.remarks import FILES_ONLY_TEXT, MAX_REMARK_LENGTH, RemarkKind, accepts_comments
 from bot.facts.votes import read_vote
+from bot.files.attaching import list_offered_files, list_offered_ids
+from bot.files.notices import notify_of_unsaved_file
 from bot.groups import replies
-from bot.groups.cards.replies import RemarkCut, RemarkFileNotShared, ReplyNotShared, can_reply
+from bot.groups.cards.replies import (
+    RemarkCut,
+    RemarkFileLinked,
+    RemarkFileNotShared,
+    ReplyNotShared,
+    can_reply,
+)
 from bot.notifications.notification import Notification
 from bot.phrases import Localizer
 from bot.requests import Reply
@@ -29,6 +39,7 @@ from bot.votes import remarks
 router = Router()
 
 SHARE_MESSAGE_COMMAND = "share-message"
+SHARE_REPLY_COMMAND = "share-reply"
 _SHORTENING_STEP = 50
 """The number of characters by which a text is shortened in each attempt to make its Markdown fit."""
 
@@ -49,6 +60,20 @@ StoreRemark = Callable[[str], object]
     title="Reply",
     never_asks=True,
 )
+@router.command(
+    SHARE_REPLY_COMMAND,
+    Action.BASICS,
+    Action.COMMENT,
+    Action.EDIT_REMARK,
+    Action.CAST,
+    hidden=True,
+    summary="Share a message and its files from the thread of an update",
+    example="share-reply I can review it next week.",
+    params=(Param("text", Takes.TEXT, "Text", optional=True),),
+    title="Reply",
+    never_asks=True,
+    takes_files=True,
+)
 def share_message(ctx: Context) -> Reply:
     """Stores the message as a remark or, if the message was edited, changes the remark that it became.
 
@@ -62,7 +87,10 @@ def share_message(ctx: Context) -> Reply:
     remark = ctx.tx.remarks.find_by_message(remark_origin) if remark_origin else None
     if remark and remarks.is_shared_from_here(ctx, remark.subject):
         remarks.authorise_remark_edit(ctx, remark)
-        _store_message(ctx, remark.kind, partial(remarks.reword_remark, ctx.tx, remark))
+        edit = (
+            partial(replies.edit_reply, ctx) if remark.update_id else partial(remarks.reword_remark, ctx.tx)
+        )
+        _store_message(ctx, remark.kind, partial(edit, remark))
     elif remark_origin and subject_kind == Key.VOTE:
         _share_comment(ctx, int(subject_id))
     elif remark_origin and subject_kind == Key.UPDATE:
@@ -96,19 +124,26 @@ def _share_reply(ctx: Context, update_id: int) -> None:
 
 
 def _store_message(ctx: Context, kind: RemarkKind, store: StoreRemark) -> None:
-    """Passes the message's Markdown to `store`, shortened if necessary.
-
-    It notifies the writer if the text was shortened, or if a file has no URL and so cannot be shared.
-    """
+    """Passes the message's Markdown to `store`, shortened if necessary, and says what is not shared."""
     full_text = convert_to_markdown(ctx, ctx.request.args.by_name.get("text", ""))
     text = _cut_markdown(full_text, MAX_REMARK_LENGTH[kind], ctx.l10n)
-    if text:
-        store(text)
+    if text or list_offered_ids(ctx):
+        store(text or FILES_ONLY_TEXT)
     if text != full_text:
         _notify_writer(ctx, RemarkCut(MAX_REMARK_LENGTH[kind]))
-    chat_message = ctx.request.written
-    if chat_message and not all(file.url for file in chat_message.files):
+    _notify_of_unshared_files(ctx)
+
+
+def _notify_of_unshared_files(ctx: Context) -> None:
+    """Tells the writer about each file that Plenary does not store. The downloader reports later failures."""
+    for file in list_offered_files(ctx):
+        if file.problem:
+            notify_of_unsaved_file(ctx.tx, file)
+    links = ctx.request.written.files if ctx.request.written else ()
+    if not all(link.url for link in links):
         _notify_writer(ctx, RemarkFileNotShared())
+    elif links:
+        _notify_writer(ctx, RemarkFileLinked())
 
 
 def _cut_markdown(markdown: str, limit: int, l10n: Localizer) -> str:

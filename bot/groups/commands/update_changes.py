@@ -28,6 +28,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import Vote
 from bot.files.attaching import count_files
+from bot.files.removal import list_thread_subjects
 from bot.groups import publishing, reporting
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text_or_nothing
@@ -309,7 +310,7 @@ def _render_loss_warning(ctx: Context, update: Update) -> Element:
         "The text will be removed from messages and pages, but will stay in the database and in sent emails. "
         "You cannot undo this."
     )
-    if count_files(ctx.tx, Key.UPDATE.of(update.id)):
+    if any(count_files(ctx.tx, subject) for subject in list_thread_subjects(ctx.tx, update.id)):
         files_warning = ctx.l10n.words("The attachments will be deleted.")
         return ctx.l10n.paragraph(f"{files_warning} {warning}", style=Style.MUTED)
     return ctx.l10n.paragraph(warning, style=Style.MUTED)

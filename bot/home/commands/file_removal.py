@@ -1,4 +1,4 @@
-"""Commands that remove a file: a secretary can remove any file, and an author those of their own updates.
+"""Commands that remove a file: a secretary can remove any file, and an author those of their own posts.
 
 A file's subjects are the keys of the things to which it is attached, such as "update:12", or "output:3:2" for
 version 2 of output 3. It has none until it is posted. An output is a document or other result that a group
@@ -123,7 +123,7 @@ def remove_any_file(ctx: Context) -> Reply:
 
 
 def _require_deletable_file(ctx: Context) -> StoredFile:
-    """Returns the requested file if it is attached only to updates that the sender may edit.
+    """Returns the requested file if it is attached only to updates and replies that the sender may edit.
 
     Refuses the file of an output or a background, because it may be what people vote on.
     """
@@ -132,10 +132,13 @@ def _require_deletable_file(ctx: Context) -> StoredFile:
     ctx.authorise(action)
     file = _require_removable_file(ctx)
     for kind, number in map(split_key, ctx.tx.files.list_subjects(file.id)):
-        if kind != Key.UPDATE:
+        if kind == Key.UPDATE:
+            update = expect(ctx.tx.updates.get(int(number)))
+            ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
+        elif kind == Key.REMARK:
+            ctx.authorise(Action.EDIT_REMARK, Target(member_id=file.member_id))
+        else:
             raise Refusal("Only the secretariat can remove this file.")
-        update = expect(ctx.tx.updates.get(int(number)))
-        ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
     return file
 
 
@@ -144,6 +147,7 @@ def _require_deletable_file(ctx: Context) -> StoredFile:
     Action.TAKE_PART,
     Action.ADMINISTER,
     Action.EDIT_UPDATE,
+    Action.EDIT_REMARK,
     hidden=True,
     summary="Delete a file attached to your update",
     example="delete-file 7",

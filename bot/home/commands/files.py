@@ -1,4 +1,4 @@
-"""Commands to attach a file to an update, an output or a background.
+"""Commands to attach a file to an update, a reply, an output or a background.
 
 An output is work that a group publishes, and each of its versions can have one file. A background is the
 reading material of an agenda item, a vote or a meeting.
@@ -31,6 +31,7 @@ from bot.files.cards import join_file_names, render_files
 from bot.groups.cards.updates import name_update
 from bot.groups.commands.new_update import show_posted_update
 from bot.groups.commands.outputs import publish_output_button, require_version_for_file
+from bot.groups.commands.replies import require_reply_for_file
 from bot.groups.commands.update_changes import require_editable_update
 from bot.meetings.commands import backgrounds
 from bot.requests import Args, Reply
@@ -52,6 +53,8 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
         ctx.tx.updates.lock(read_number(number))
         update = require_editable_update(ctx.with_values(update=number))
         return Key.UPDATE.of(update.id), name_update(ctx.tx, update, ctx.l10n)
+    if kind == Key.REMARK:
+        return require_reply_for_file(ctx, read_number(number))
     if kind == Key.OUTPUT:
         # This checks the sender's permission too, and returns the key and the title of the output's version.
         return require_version_for_file(ctx, ctx.text("subject"))
@@ -68,6 +71,7 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
     ADD_FILE_COMMAND,
     # The sender does not need all these permissions. `_find_subject` checks those that apply to the subject.
     Action.EDIT_UPDATE,
+    Action.EDIT_REMARK,
     Action.REPORT,
     *backgrounds.BACKGROUND_ACTIONS,
     hidden=True,

@@ -155,7 +155,8 @@ async def download_files(service: Service, request: Request, reply: Reply) -> Re
         if _is_unfinished(reply) and _list_expiring_file_ids(request):
             await service.write(lambda tx: _allow_early_downloads(service.build_context(tx, request)))
         files = await service.read(viewed_by(EVERYTHING, lambda tx: tx.files.list_by_ids(reply.file_ids)))
-        await service.downloader.fetch(file.id for file in files if file.is_waiting)
+        waiting_ids = [file.id for file in files if file.is_waiting]
+        await service.downloader.fetch(waiting_ids, has_receipt=not request.unasked)
     return await service.read_or_register(
         lambda tx: _add_file_notes(service.build_context(tx, request), reply)
     )

@@ -19,6 +19,7 @@ from bot.domain.spelling import read_number
 from bot.facts.questions import Question
 from bot.files.attaching import build_file_id_args
 from bot.groups.commands.outputs import publish_output_button
+from bot.groups.reading import list_reply_offers
 from bot.home.commands.files import OFFER_FILES_COMMAND
 from bot.reading.intents import Intent
 from bot.requests import FILE_IDS_FIELD, Args, Reply
@@ -45,7 +46,9 @@ def read_files_alone(ctx: Context) -> Intent:
     draft_id = _find_previewed_draft_id(ctx.last_question)
     draft = None if draft_id is None else ctx.tx.update_drafts.get(draft_id)
     if draft is None or not draft.text:
-        return Intent(OFFER_FILES_COMMAND, Args(), is_certain=True)
+        return Intent(
+            OFFER_FILES_COMMAND, Args(), is_certain=True, alternatives=list_reply_offers(ctx, text="")
+        )
     # The objective is the one in the group's mandate that the update is about, if any.
     values = {"text": draft.text, "objective": str(draft.content.objective or "")}
     if highlighted_button := ctx.last_question.proposed:

@@ -22,7 +22,7 @@ from bot.domain.votes.remarks import accepts_comments
 from bot.facts.channels import find_thread_key
 from bot.facts.questions import find_question
 from bot.groups.cards.replies import REPLY_COMMAND
-from bot.groups.commands.thread_remarks import SHARE_MESSAGE_COMMAND
+from bot.groups.commands.thread_remarks import SHARE_MESSAGE_COMMAND, SHARE_REPLY_COMMAND
 from bot.ports import Transaction
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
@@ -53,12 +53,12 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
             intent = Intent("preview-update", Args.from_names({"text": typed}))
         return replace(intent, is_certain=True, alternatives=())
     place = find_message_place(ctx)
-    has_remark = place is not None and ctx.tx.remarks.find_by_message(place) is not None
+    remark = ctx.tx.remarks.find_by_message(place) if place else None
     # `unclear` is the remark that flags a vote's question as unclear.
-    if intent.command == "vote" or (has_remark and intent.command in ("comment", "unclear", REPLY_COMMAND)):
+    if intent.command == "vote" or (remark and intent.command in ("comment", "unclear", REPLY_COMMAND)):
         return replace(intent, is_certain=True, alternatives=())
-    if has_remark and not ctx.request.is_addressed:  # it does not begin with `/wg` or a mention
-        return _build_share_intent(typed)
+    if remark and not ctx.request.is_addressed:  # it does not begin with `/wg` or a mention
+        return _build_share_intent(typed, remark.subject)
     raise build_edit_refusal()
 
 
@@ -98,13 +98,13 @@ def read_overheard(typed: str, ctx: Context, registry: Registry) -> ParseResult 
         if _is_empty(typed, ctx):
             confirmed_args = Args.from_names({"remark": str(remark.id), AGREEMENT_FIELD: WARNING_ACCEPTED})
             return Intent("unsay", confirmed_args, is_certain=True)
-        return _build_share_intent(typed)
+        return _build_share_intent(typed, remark.subject)
     line = Line(typed, Fitter(ctx, registry))
     ballot_or_poll_answer = None if line.is_question_or_remark else read_vote_or_poll_reply(typed, ctx)
     if meaning := ballot_or_poll_answer or _read_ballot(line):
         return meaning
     if not _is_empty(typed, ctx) and _is_remark(line):
-        return _build_share_intent(typed)
+        return _build_share_intent(typed, find_discussed_subject(ctx))
     return None
 
 
@@ -114,9 +114,10 @@ def _is_empty(typed: str, ctx: Context) -> bool:
     return not (typed.strip() or (written and (written.lines or written.files)))
 
 
-def _build_share_intent(typed: str) -> Intent:
-    """Returns the intent that stores the message as a remark, or changes the remark that it already is."""
-    return Intent(SHARE_MESSAGE_COMMAND, Args.from_names({"text": typed}), is_certain=True)
+def _build_share_intent(typed: str, subject: str) -> Intent:
+    """Returns the intent that stores the message as a remark on `subject`, or changes that remark."""
+    command = SHARE_REPLY_COMMAND if split_key(subject)[0] == Key.UPDATE else SHARE_MESSAGE_COMMAND
+    return Intent(command, Args.from_names({"text": typed}), is_certain=True)
 
 
 def _read_ballot(line: Line) -> ParseResult | None:

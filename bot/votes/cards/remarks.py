@@ -11,10 +11,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.expecting import expect
+from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.prose import ProseLine, Run
 from bot.domain.votes.remarks import (
+    FILES_ONLY_TEXT,
     MAX_REMARK_LENGTH,
     Remark,
     RemarkKind,
@@ -27,6 +29,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Ballot, Vote
 from bot.facts import vote_figures
 from bot.facts import votes as facts
 from bot.facts.people import name_organisation
+from bot.files.cards import render_files
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Prose, Spans, Strong, Style, Text
@@ -62,14 +65,14 @@ def name_author(tx: Transaction, remark: Remark) -> str:
     return f"{name}, {unit_name}"
 
 
-def render_remark(tx: Transaction, remark: Remark, l10n: Localizer) -> Card:
+def render_remark(tx: Transaction, remark: Remark, l10n: Localizer, url: str) -> Card:
     """Renders a remark as a message in a thread. A reply disappears when its update is withdrawn."""
     update = tx.updates.get(remark.update_id) if remark.update_id else None
     if update and update.withdrawn_at:
         return render_unavailable_reply(l10n)
     has_label = remark.is_visible and remark.kind in _LABELS
     label = l10n.text(_LABELS[remark.kind], Style.MUTED) if has_label else None
-    return l10n.card(name_author(tx, remark), label, render_remark_text(remark, l10n))
+    return l10n.card(name_author(tx, remark), label, *render_remark_content(tx, remark, l10n, url))
 
 
 def render_unavailable_reply(l10n: Localizer) -> Card:
@@ -77,6 +80,15 @@ def render_unavailable_reply(l10n: Localizer) -> Card:
         l10n.words("This post is no longer available"),
         l10n.text("This reply, or the original update, has been withdrawn or hidden."),
     )
+
+
+def render_remark_content(tx: Transaction, remark: Remark, l10n: Localizer, url: str) -> list[Element]:
+    """Renders the text of a remark, and the files of a reply."""
+    text = render_remark_text(remark, l10n)
+    if not (remark.update_id and isinstance(text, Prose)):
+        return [text]
+    files = render_files(tx.files.list_attached(Key.REMARK.of(remark.id)), l10n, url)
+    return [*files] if files and remark.text == FILES_ONLY_TEXT else [text, *files]
 
 
 def render_remark_text(remark: Remark, l10n: Localizer) -> Text | Prose:

@@ -245,7 +245,7 @@ def reason(ctx: Context) -> Reply:
 
 def show_remark(ctx: Context, title: str, remark: Remark) -> Reply:
     vote = read_vote(ctx.tx, expect(remark.vote_id))
-    card = cards.render_remark(ctx.tx, remark, ctx.l10n)
+    card = cards.render_remark(ctx.tx, remark, ctx.l10n, ctx.url)
     byline = ctx.l10n.paragraph(card.title, style=Style.MUTED)
     button = ctx.button("Read comments", "comments", str(vote.id))
     quoted_key = Key.REMARK.of(remark.id) if remark.is_visible else ""
