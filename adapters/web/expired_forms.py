@@ -46,6 +46,8 @@ def build_unsent_answer(tx: Transaction, submitted_form: Mapping[str, str], visi
     # `TRUNCATED_FIELD` says that a text was already cut to fit into the cookie.
     if unsent_forms.TRUNCATED_FIELD in submitted_form or truncated_form != submitted_form:
         card = card.add_notes(render_truncation_notice(l10n))
+    if unsent_forms.LOST_FILES_FIELD in submitted_form:
+        card = card.add_notes(l10n.text("Your files were not saved. Add them again.", Style.NOTICE))
     if "text" in truncated_form:
         return Answer(Reply(card), typed_line=truncated_form["text"])
     command, args = forms.parse_form(truncated_form)

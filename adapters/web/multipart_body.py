@@ -15,7 +15,7 @@ STALL_SECONDS = 120.0
 """An upload is aborted if nothing arrives for this long. Its total time is not limited."""
 MAX_PARTS = 100
 MAX_FIELD_BYTES = 2000
-"""The limit for a part that is not a file."""
+"""The usual limit for a part that is not a file."""
 _MALFORMED = "not a form with files"
 
 
@@ -26,6 +26,11 @@ class Part:
     name: str
     filename: str | None
     """None if the part is not a file, and empty if no file was chosen."""
+
+
+def is_multipart(request: HttpRequest) -> bool:
+    media_type, _ = parse_options_header(request.headers.get("content-type", ""))
+    return media_type == b"multipart/form-data"
 
 
 class MultipartBody:
@@ -65,12 +70,12 @@ class MultipartBody:
             else:
                 self._is_in_part = False
 
-    async def read_text(self) -> str:
+    async def read_text(self, max_bytes: int = MAX_FIELD_BYTES) -> str:
         """Returns the value of the current part, which is a field and not a file."""
         value = b""
         async for chunk in self.read_content():
             value += chunk
-            if len(value) > MAX_FIELD_BYTES:
+            if len(value) > max_bytes:
                 raise RequestRejected(400, "a field is too long")
         return value.decode(errors="replace")
 

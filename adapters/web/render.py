@@ -33,7 +33,9 @@ from adapters.text.prose_html import HtmlAttributes, render_prose_html
 from adapters.text.times import format_local_time
 from adapters.web.live_parts import hash_parts
 from bot import views
-from bot.files.cards import upload_button
+from bot.domain.files import MAX_ATTACHED_FILES, MAX_FILE_BYTES
+from bot.files.cards import format_file_size, upload_button
+from bot.groups.cards.replies import REPLY_COMMAND
 from bot.home.commands.files import ADD_FILE_COMMAND
 from bot.phrases import Localizer
 from bot.votes.cards.ballot_forms import name_preview_button
@@ -46,6 +48,10 @@ MAX_HEADING_LEVEL = 6
 
 # Matches "https://example.org/a", or a path on our site such as "/votes/12". "//host" would lead elsewhere.
 LINKABLE_URL = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*", re.ASCII)
+
+FORM_WITH_FILES_PATH = "/files/add/form"
+"""Where a form with files is sent. A proxy allows large requests only below `/files/add/`."""
+_COMMANDS_WITH_FILE_INPUT = ("update", "announce", REPLY_COMMAND)
 
 _BALLOT_COMMANDS = ("vote", "answer")
 """Commands whose buttons are the answers of a ballot, which all look alike."""
@@ -121,6 +127,8 @@ class Renderer:
         """The options for inputs that take a person, as (value, label) pairs."""
         self.hidden_commands: frozenset[str] = frozenset()
         """The commands that get no button, because the community does not use them."""
+        self.takes_files = False
+        """Whether the reader can upload files."""
         self.parts: dict[str, str] = {}
         """The HTML of the live parts that have been rendered so far, by id."""
         self.offered_buttons: set[views.Button] = set()
@@ -137,6 +145,7 @@ class Renderer:
         other = Renderer(self._environment, self._reader, self.keys, self._root)
         other.refused_inline_form = self.refused_inline_form
         other.people = self.people
+        other.takes_files = self.takes_files
         other.hidden_commands = self.hidden_commands
         return other
 
@@ -369,7 +378,36 @@ class Renderer:
             self.refused_inline_form = ("", {})
         inputs = caller(fields if is_refused else {})
         return self._call_macro(
-            "send", command=command, args=args, inputs=inputs, keys=self.keys, root=self._root
+            "send",
+            command=command,
+            args=args,
+            inputs=inputs,
+            keys=self.keys,
+            root=self._root,
+            files_path=self._find_files_path(command),
+        )
+
+    def _find_files_path(self, command: str) -> str:
+        """Returns where the command's form is sent if it has an input for files, and otherwise ""."""
+        return FORM_WITH_FILES_PATH if self.takes_files and command in _COMMANDS_WITH_FILE_INPUT else ""
+
+    def file_input(self, *, is_required: bool = False) -> str:
+        """Renders the input for a form's files, unless the reader cannot upload any."""
+        if not self.takes_files:
+            return ""
+        l10n = self._reader.l10n
+        return self._call_macro(
+            "file_input",
+            id=f"in{next(self._input_numbers)}",
+            label=l10n.words("Files"),
+            optional="" if is_required else l10n.words("optional"),
+            largest=MAX_FILE_BYTES,
+            most=MAX_ATTACHED_FILES,
+            limits=l10n.words(
+                "Choose up to {count} files of up to {limit} each.",
+                count=MAX_ATTACHED_FILES,
+                limit=format_file_size(MAX_FILE_BYTES, l10n),
+            ),
         )
 
     def _render_options(self, options: views.OptionRows) -> str:
@@ -422,6 +460,7 @@ class Renderer:
             (button.label, _encode_press(button), self._find_url(button)) for button in form.others
         ]
         intro_level = level + 1 if level else 3
+        files_path = self._find_files_path(form.command)
         return self._call_macro(
             "form",
             form=form,
@@ -430,6 +469,8 @@ class Renderer:
             intro=self.elements(form.intro, intro_level),
             inputs=[html for name, html in inputs if name not in folded_names],
             folded=[html for name, html in inputs if name in folded_names],
+            files_path=files_path,
+            file_input=self.file_input() if files_path else "",
             # The collapsed inputs are shown if one of them has an error.
             unfolds=any(name in errors for name in folded_names),
             keys=self.keys,

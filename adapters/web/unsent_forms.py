@@ -28,6 +28,8 @@ MAX_TOTAL_LENGTH = 7000
 """The limit for the cookies of all authors together. Proxies such as nginx refuse a header above 8 KB."""
 TRUNCATED_FIELD = "shortened"
 """The field that marks a form whose text did not fit."""
+LOST_FILES_FIELD = "without-files"
+"""The field that marks a form whose files were not stored, because its author was signed out."""
 
 
 async def is_author_signed_out(site: Site, visit: Visit, form: Mapping[str, str]) -> bool:

@@ -10,9 +10,9 @@ platform. A rejected file is not kept, and has a `FileProblem` that says why.
 import asyncio
 import secrets
 from collections import Counter
-from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager
-from dataclasses import dataclass, field
+from collections.abc import AsyncIterator, Iterator, Sequence
+from contextlib import asynccontextmanager, contextmanager
+from dataclasses import dataclass, field, replace
 
 from adapters.uploads.recognition import HEAD_BYTES, check_head
 from adapters.web.file_subjects import FileSubject
@@ -52,17 +52,25 @@ class Uploads:
         """Whether this member already has as many uploads in progress as they may."""
         return self._count_by_member[expect(visit.member).id] >= MAX_UPLOADS_PER_MEMBER
 
+    @contextmanager
+    def counting(self, visit: Visit) -> Iterator[None]:
+        """Counts the block as one of this member's uploads."""
+        member_id = expect(visit.member).id
+        self._count_by_member[member_id] += 1
+        try:
+            yield
+        finally:
+            self._count_by_member -= Counter([member_id])  # also removes members without uploads
+
     @asynccontextmanager
     async def begin(self, visit: Visit, subject: FileSubject) -> AsyncIterator[Upload]:
         """Yields a new upload. At the end of the block, each of its files that is not attached is deleted."""
-        member_id = expect(visit.member).id
         upload = Upload(self._site, visit, subject, self._attach_lock)
-        self._count_by_member[member_id] += 1
         try:
-            yield upload
+            with self.counting(visit):
+                yield upload
         finally:
-            self._count_by_member -= Counter([member_id])  # also removes members without uploads
-            await asyncio.shield(upload.delete_unattached())
+            await asyncio.shield(delete_unattached(self._site, upload.added_ids))
 
 
 @dataclass(slots=True)
@@ -78,7 +86,7 @@ class Upload:
     """Each file that was sent, whether it was stored or rejected, except those in `duplicates`."""
     duplicates: list[tuple[str, str]] = field(default_factory=list)
     """For each file whose content the subject already has: its name, and the name of the existing file."""
-    _added_ids: list[int] = field(default_factory=list)
+    added_ids: list[int] = field(default_factory=list)
     """The ids of the rows that this upload has created."""
 
     async def receive(self, body: MultipartBody) -> None:
@@ -103,7 +111,7 @@ class Upload:
             return self._build_rejected_file(name, FileProblem.TOO_MANY)
         member_id = expect(self.visit.member).id
         file = await self.site.store.run(lambda tx: tx.files.add(member_id, name))
-        self._added_ids.append(file.id)
+        self.added_ids.append(file.id)
         try:
             await self.site.file_storage.save(file, body.read_content())
         except FileNotKept as error:
@@ -117,23 +125,20 @@ class Upload:
         return StoredFile(0, member_id, clean_file_name(name), FileState.NOT_KEPT, now, problem=problem)
 
     async def attach(self) -> Reply | None:
-        """Attaches the stored files. Returns None, or the refusal if the member may no longer add any."""
+        """Attaches the stored files, and returns the command's reply. It is None if no file is new."""
         async with self.attach_lock:  # a retry must see what the attempt before it has attached
             self._drop_duplicates_and_excess(await self._list_attached())
-            new_ids = [file.id for file in self.files if file.id in self._added_ids]
+            new_ids = [file.id for file in self.files if file.id in self.added_ids]
             if not new_ids:
                 return None
             args = Args.from_names({"subject": self.subject.key, FILE_IDS_FIELD: format_file_ids(new_ids)})
             request = self.visit.build_request(secrets.token_hex(16), ADD_FILE_COMMAND, args)
             reply = await self.site.dispatch(request)
         attached_by_id = {file.id: file for file in await self._list_attached()}
-        is_refused = any(file_id not in attached_by_id for file_id in new_ids)
-        if is_refused:
-            return reply
         # Use the files as they are stored now. In the meantime a file from a chat may have taken the
         # subject's last free slot, so that one of these was not kept after all.
         self.files = [attached_by_id.get(file.id, file) for file in self.files]
-        return None
+        return replace(reply, refused=any(file_id not in attached_by_id for file_id in new_ids))
 
     async def _list_attached(self) -> Sequence[StoredFile]:
         return await self.site.read(self.visit.viewer, lambda tx: tx.files.list_attached(self.subject.key))
@@ -157,16 +162,16 @@ class Upload:
         # Rejected files with the same name and problem are equal, and are listed once.
         self.files = list(dict.fromkeys(files))
 
-    async def delete_unattached(self) -> None:
-        def delete(tx: Transaction) -> None:
-            for file_id in self._added_ids:
-                # `lock` finds nothing if the row is gone. A file without subjects is not attached to
-                # anything.
-                if tx.files.lock(file_id) and not tx.files.list_subjects(file_id):
-                    tx.files.delete(file_id)
 
-        if self._added_ids:
-            await self.site.store.run(viewed_by(EVERYTHING, delete))  # a file may be attached to anything
+async def delete_unattached(site: Site, file_ids: Sequence[int]) -> None:
+    def delete(tx: Transaction) -> None:
+        for file_id in file_ids:
+            # `lock` finds nothing if the row is gone.
+            if tx.files.lock(file_id) and not tx.files.list_subjects(file_id):
+                tx.files.delete(file_id)
+
+    if file_ids:
+        await site.store.run(viewed_by(EVERYTHING, delete))  # a file may be attached to anything
 
 
 async def predict_problems(body: MultipartBody) -> list[FileProblem | None]:

@@ -5,6 +5,8 @@ vote or meeting. The URL contains the subject's key, such as `/files/add/update-
 permissions and limits, and `Uploads` stores the files.
 """
 
+from collections.abc import Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -12,15 +14,19 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
+from adapters.chat.asgi import RequestRejected
 from adapters.uploads.recognition import HEAD_BYTES
-from adapters.web import forms, session
+from adapters.web import forms, session, submissions
 from adapters.web.answers import Answer
 from adapters.web.file_subjects import FileSubject, find_subject
-from adapters.web.multipart_body import MultipartBody
+from adapters.web.form_files import read_form_with_files
+from adapters.web.multipart_body import MultipartBody, is_multipart
 from adapters.web.pages.answer import redirect_to_answer
+from adapters.web.render import FORM_WITH_FILES_PATH
 from adapters.web.site import Site
 from adapters.web.uploads import Upload, Uploads, predict_problems
 from adapters.web.visits import RELATIVE_BASE_URL, Visit
+from bot.domain.expecting import expect
 from bot.domain.files import MAX_FILE_BYTES, FileProblem, StoredFile
 from bot.domain.keys import Key
 from bot.files.attaching import count_files
@@ -30,7 +36,6 @@ from bot.files.cards import (
     format_file_size,
     join_file_names,
     render_file_links,
-    render_file_receipt,
 )
 from bot.home.commands.files import ADD_FILE_COMMAND
 from bot.home.file_rights import is_withdrawn
@@ -57,11 +62,26 @@ class Obstacle:
 
 def routes(site: Site) -> list[Route]:
     show = site.require_sign_in(partial(_show_page, site), confirmed=True)
-    handle_upload = partial(_handle_upload, site, Uploads(site))
+    uploads = Uploads(site)
+    handle_upload = partial(_handle_upload, site, uploads)
     return [
+        Route(FORM_WITH_FILES_PATH, partial(_handle_form_with_files, site, uploads), methods=["POST"]),
         Route("/files/add/{subject}", show),
         Route("/files/add/{subject}", handle_upload, methods=["POST"]),
     ]
+
+
+async def _handle_form_with_files(site: Site, uploads: Uploads, request: HttpRequest) -> Response:
+    """Runs the command of a form that has an input for files, such as that of an update."""
+    if not is_multipart(request):
+        return await submissions.handle_form(site, request)
+    visit = await site.start_visit(request)
+    session.check_same_origin(request.headers, site.url)
+    if visit.member and uploads.is_at_limit(visit):
+        raise RequestRejected(429, "too many uploads in progress", retry_after=10)
+    with uploads.counting(visit) if visit.member else nullcontext():
+        fields = await read_form_with_files(site, request, visit)
+    return await submissions.run_form(site, request, visit, fields)
 
 
 async def _find_subject(site: Site, request: HttpRequest, visit: Visit) -> FileSubject:
@@ -205,8 +225,8 @@ async def _handle_upload(site: Site, uploads: Uploads, request: HttpRequest) -> 
             file_beginnings = await _open_form(request, visit, forms.MAX_FORM_BYTES)
             return JSONResponse(await predict_problems(file_beginnings))
         await upload.receive(await _open_form(request, visit, _max_request_bytes(subject)))
-        refusal = await upload.attach()
-    reply = _build_reply(upload, refusal, l10n)
+        command_reply = await upload.attach()
+    reply = _build_reply(upload, command_reply, l10n)
     answer = Answer(reply, return_path=visit.path if reply.refused else subject.page_path)
     # With `goes_back`, the reply appears on the page at `return_path`, and not on a page of its own.
     return await redirect_to_answer(site, visit, answer, goes_back=True)
@@ -221,26 +241,32 @@ async def _open_form(request: HttpRequest, visit: Visit, max_bytes: int) -> Mult
     return body
 
 
-def _build_reply(upload: Upload, refusal: Reply | None, l10n: Localizer) -> Reply:
+def _build_reply(upload: Upload, command_reply: Reply | None, l10n: Localizer) -> Reply:
     """Returns the reply that says for each file whether it was saved, rejected or already attached.
 
-    `refusal` is the reply of the command that attaches the files, if it was refused. An upload that has only
-    duplicates does not count as refused.
+    `command_reply` is that of the command that attaches the stored files. It names them, and may offer a next
+    step. An upload that has only duplicates does not count as refused.
     """
     files = upload.files
     duplicate_notes = [
         _describe_duplicate(name, existing_name, l10n) for name, existing_name in upload.duplicates
     ]
-    if refusal and isinstance(refusal.view, Card):
+    card = command_reply.view if command_reply and isinstance(command_reply.view, Card) else None
+    if card and expect(command_reply).refused:
         not_saved_note = l10n.text("Not saved: {names}.", names=join_file_names(files, l10n))
-        return replace(refusal, view=refusal.view.add_notes(not_saved_note, *duplicate_notes))
-    saved_files = [file for file in files if file.is_kept]
-    reasons = [l10n.paragraph(*describe_unsaved_files([file], l10n)) for file in files if not file.is_kept]
-    if not saved_files:
-        body = [*reasons, *duplicate_notes] or [l10n.text("Choose a file first.")]
+        return Reply(card.add_notes(not_saved_note, *duplicate_notes), refused=True)
+    saved_count = sum(file.is_kept for file in files)
+    if not (card and saved_count):
+        body = [*_explain_rejections(files, l10n), *duplicate_notes] or [l10n.text("Choose a file first.")]
         return Reply(l10n.card(l10n.words("No file was added"), *body), refused=not duplicate_notes)
-    title = l10n.count_words("{count} file added", "{count} files added", len(saved_files))
-    return Reply(l10n.card(title, *render_file_receipt(saved_files, l10n), *reasons, *duplicate_notes))
+    title = l10n.count_words("{count} file added", "{count} files added", saved_count)
+    unknown_to_command = [file for file in files if file.id not in upload.added_ids]
+    notes = (*_explain_rejections(unknown_to_command, l10n), *duplicate_notes)
+    return Reply(replace(card, title=title).add_notes(*notes))
+
+
+def _explain_rejections(files: Sequence[StoredFile], l10n: Localizer) -> list[Text]:
+    return [l10n.paragraph(*describe_unsaved_files([file], l10n)) for file in files if not file.is_kept]
 
 
 def _describe_duplicate(name: str, existing_name: str, l10n: Localizer) -> Text:

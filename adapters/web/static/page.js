@@ -12,6 +12,16 @@ addEventListener("submit", (event) => {
   else sent.set(event.target, Date.now());
 });
 
+// Files are checked before they are sent, and a bar shows that they are on their way.
+for (const input of all("[data-limits]")) {
+  const { largest, most, limits } = input.dataset;
+  const bar = document.createElement("progress");
+  input.onchange = () =>
+    input.setCustomValidity(input.files.length > most || [...input.files].some(({ size }) => size > largest) ? limits : "");
+  input.form.addEventListener("submit", () => input.files.length && input.after(bar));
+  addEventListener("pageshow", () => bar.remove());
+}
+
 // Typed text is not lost. The chair's desk has its own script for that.
 const isUnsent = ({ value, defaultValue, form }) =>
   value !== defaultValue || (value && form.querySelector("[role=alert], [aria-invalid], textarea[autofocus]")); // refused
