@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, case, cast, delete, exists, func, select
+from sqlalchemy import ColumnElement, case, cast, delete, exists, func, select, update
 
 from bot.domain.files import FileProblem, FileState, StoredFile
 from bot.domain.keys import Key
@@ -100,6 +100,12 @@ class Files(Subject):
         with self._sql.viewing.viewed_by(COMMON):
             return replace(file, is_private=self.get(file.id) is None)
 
+    def map_attachment_times(self, subject: str) -> dict[int, datetime]:
+        """Returns when a subject got each of its files, by their ids, as far as that is known."""
+        with self._sql.limit_to_part(attachments, subject):
+            rows = self._sql.rows_by(attachments.c.subject, subject)
+        return {row.file_id: row.attached_at for row in rows if row.attached_at}
+
     def list_subjects(self, file_id: int) -> list[str]:
         """Returns the keys of the subjects that a file is attached to. There are none until it is posted."""
         return [row.subject for row in self._sql.rows_by(attachments.c.file_id, file_id)]
@@ -123,7 +129,18 @@ class Files(Subject):
     def attach(self, subject: str, file_id: int) -> None:
         """Attaches a file to a subject. This is idempotent."""
         with self._sql.limit_to_part(attachments, subject):
-            self._sql.insert_if_new(attachments, subject=subject, file_id=file_id)
+            self._sql.insert_if_new(attachments, subject=subject, file_id=file_id, attached_at=self._sql.now)
+
+    def set_pinned(self, subject: str, file_id: int, *, is_pinned: bool) -> None:
+        statement = update(attachments).filter_by(subject=subject, file_id=file_id)
+        with self._sql.limit_to_part(attachments, subject):
+            self._sql.execute(statement.values(pinned_at=self._sql.now if is_pinned else None))
+
+    def copy_pin(self, subject: str, source_id: int, target_id: int) -> None:
+        """Pins the target if the source, another file of the same subject, is pinned."""
+        source = select(attachments.c.file_id).filter_by(subject=subject, file_id=source_id)
+        if self._has(source.where(attachments.c.pinned_at.is_not(None))):
+            self.set_pinned(subject, target_id, is_pinned=True)
 
     def detach(self, subject: str, file_id: int) -> None:
         with self._sql.limit_to_part(attachments, subject):
@@ -142,6 +159,9 @@ class Files(Subject):
         self.lock(file_id)
         self._delete_content(file_id)
         self._sql.execute(delete(files).where(files.c.id == file_id))
+
+    def rename(self, file_id: int, name: str) -> None:
+        self._sql.update(files, file_id, name=name)
 
     def refuse(self, file_id: int, problem: FileProblem) -> None:
         """Marks a file as not kept, with the reason, and deletes its content. Its name and its link stay."""

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from bot.domain.files import clean_file_name, split_extension
+from bot.domain.files import PICTURE_EXTENSIONS, clean_file_name, split_extension
 
 _OFFICE = "application/vnd.openxmlformats-officedocument"
 _OPEN_DOCUMENT = "application/vnd.oasis.opendocument"
@@ -34,17 +34,13 @@ TEXT = FileType("text/plain", ("txt", "md", "log"))
 PICTURES = (JPEG, PNG, WEBP)
 _DOCUMENTS = (PDF, DOCX, XLSX, PPTX, DOC, XLS, PPT, ODT, ODS, ODP, CSV, TEXT)
 
-_PICTURE_EXTENSIONS = frozenset(
-    {"avif", "bmp", "gif", "heic", "heif", "jfif", "jpe", "jpeg", "jpg", "png", "tif", "tiff", "webp"}
-)
-"""Also includes formats that Plenary does not store. Any of them is accepted in the name of a picture."""
 _ACCEPTED_EXTENSIONS = frozenset(ending for kind in (*PICTURES, *_DOCUMENTS) for ending in kind.extensions)
 MACRO_EXTENSIONS = frozenset({"docm", "dotm", "potm", "ppsm", "pptm", "xlam", "xlsb", "xlsm", "xltm"})
 _REFUSED_EXTENSIONS = MACRO_EXTENSIONS | {
     "7z", "apk", "bat", "cmd", "dll", "dmg", "exe", "gz", "hta", "htm", "html", "iso", "jar", "js", "lnk",
     "mht", "mp3", "msi", "ps1", "rar", "rtf", "scr", "sh", "svg", "tar", "vbs", "xhtml", "xml", "zip",
 }  # fmt: skip
-_KNOWN_EXTENSIONS = _PICTURE_EXTENSIONS | _ACCEPTED_EXTENSIONS | _REFUSED_EXTENSIONS
+_KNOWN_EXTENSIONS = PICTURE_EXTENSIONS | _ACCEPTED_EXTENSIONS | _REFUSED_EXTENSIONS
 
 
 def has_accepted_extension(name: str) -> bool:
@@ -61,7 +57,7 @@ def is_mislabelled(name: str, kind: FileType) -> bool:
     Any picture extension fits any picture, because apps often give pictures the wrong one.
     """
     _, extension = split_extension(name)
-    allowed_extensions = _PICTURE_EXTENSIONS if kind in PICTURES else kind.extensions
+    allowed_extensions = PICTURE_EXTENSIONS if kind in PICTURES else kind.extensions
     return extension in _KNOWN_EXTENSIONS and extension not in allowed_extensions
 
 
@@ -73,6 +69,6 @@ def correct_extension(name: str, kind: FileType) -> str:
     stem, extension = split_extension(name)
     if extension in kind.extensions:
         return name
-    base_name = stem if extension in _PICTURE_EXTENSIONS else name
+    base_name = stem if extension in PICTURE_EXTENSIONS else name
     default_name = "image" if kind in PICTURES else "file"
     return clean_file_name(f"{base_name or default_name}.{kind.extensions[0]}")

@@ -29,6 +29,10 @@ MAX_WEBP_MEGAPIXELS = 5
 UNPOSTED_FILE_LIFETIME = timedelta(weeks=2)
 """A file that is not posted within this time expires."""
 
+PICTURE_EXTENSIONS = frozenset(
+    {"avif", "bmp", "gif", "heic", "heif", "jfif", "jpe", "jpeg", "jpg", "png", "tif", "tiff", "webp"}
+)
+"""Also includes formats that Plenary does not store. Any of them is accepted in the name of a picture."""
 _VIDEO_EXTENSIONS = frozenset({"3gp", "avi", "m4v", "mkv", "mov", "mp4", "mpeg", "mpg", "webm", "wmv"})
 _JOINERS = "\u200c\u200d"
 """Invisible characters that Persian words and emoji need."""

@@ -19,6 +19,14 @@ def remove_file(ctx: Context, file: StoredFile, reason: str = "") -> None:
     ctx.log("file-removed", Key.FILE.of(file.id), sha256=file.sha256, **log_details)
 
 
+def remove_from_subject(tx: Transaction, subject: str, file_id: int) -> None:
+    """Removes a file, or only detaches it if something else has it too, such as a vote that was repeated."""
+    if len(tx.files.list_subjects(file_id)) > 1:
+        tx.files.detach(subject, file_id)
+    else:
+        tx.files.remove(file_id, reason="")
+
+
 def list_thread_subjects(tx: Transaction, update_id: int) -> list[str]:
     """Returns the keys of an update and of all its replies."""
     replies = tx.remarks.list_all_replies(update_id)

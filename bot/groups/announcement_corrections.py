@@ -1,4 +1,4 @@
-"""Notifies the people who got an announcement by email that it was edited or withdrawn.
+"""Notifies the people who got an announcement by email that it was edited, got a file or was withdrawn.
 
 A sent email cannot be edited. After a change, Plenary therefore offers to send a correction to the members
 whose latest email about the announcement is out of date. An announcement is stored as a kind of `Update`.
@@ -11,7 +11,7 @@ from datetime import datetime
 from bot.commands.context import Context
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
-from bot.domain.keys import join_key
+from bot.domain.keys import Key, join_key
 from bot.groups.announcing import AnnouncementPosted, choose_delivery_deadline
 from bot.groups.cards.updates import render_announcement, render_content
 from bot.notifications.audience import list_reached_ids, list_recipients
@@ -40,7 +40,10 @@ class AnnouncementCorrected(Notification):
 
     update_id: int
     version: int
-    """The announcement's version when the correction was queued, or `WITHDRAWN_VERSION`."""
+    """The announcement's version when the correction was queued, or `WITHDRAWN_VERSION`.
+
+    Each file that was added later counts as a version too.
+    """
 
     def render(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
@@ -65,8 +68,15 @@ def _render_withdrawal(ctx: RenderContext, update: Update) -> Card:
     )
 
 
-def _build_correction(update: Update) -> AnnouncementCorrected:
-    return AnnouncementCorrected(update.id, WITHDRAWN_VERSION if update.withdrawn_at else update.version)
+def _build_correction(tx: Transaction, update: Update) -> AnnouncementCorrected:
+    version = WITHDRAWN_VERSION if update.withdrawn_at else update.version + len(_map_later_files(tx, update))
+    return AnnouncementCorrected(update.id, version)
+
+
+def _map_later_files(tx: Transaction, update: Update) -> dict[int, datetime]:
+    """Returns when each file was added, by its id, except those with which the announcement was sent."""
+    times = tx.files.map_attachment_times(Key.UPDATE.of(update.id))
+    return {file_id: at for file_id, at in times.items() if at > update.posted_at}
 
 
 def list_correction_recipients(ctx: Context, update: Update) -> set[int]:
@@ -89,9 +99,12 @@ def list_correction_recipients(ctx: Context, update: Update) -> set[int]:
 
 
 def _has_changed_since(tx: Transaction, update: Update, at: datetime) -> bool:
-    """Whether the announcement has been withdrawn since `at`, or had a different text at that time."""
+    """Whether the announcement has been withdrawn or got a file since `at`, or had another text then."""
     if update.withdrawn_at is not None:
         return update.withdrawn_at >= at
+    new_ids = [file_id for file_id, added_at in _map_later_files(tx, update).items() if added_at >= at]
+    if any(file.is_kept_or_waiting for file in tx.files.list_by_ids(new_ids)):
+        return True
     # The earlier versions come oldest first, and `until` is when each was replaced. The first that lasted
     # until `at` or later was current at `at`. If there is none, the present text was.
     earlier_texts = (
@@ -105,7 +118,7 @@ def _list_already_notified(tx: Transaction, update: Update) -> set[int | None]:
 
     A pending correction (`PromptState.NEW`) counts, because it will show the current text when it is sent.
     """
-    current = _build_correction(update)
+    current = _build_correction(tx, update)
     return {
         planned.prompt.member_id
         for planned in tx.deliveries.list_about(current.list_names(), update.id)
@@ -114,6 +127,6 @@ def _list_already_notified(tx: Transaction, update: Update) -> set[int | None]:
 
 
 def send_correction(tx: Transaction, update: Update, readers: Collection[int], *, is_urgent: bool) -> None:
-    correction = _build_correction(update)
+    correction = _build_correction(tx, update)
     key = join_key(correction.name, update.id, correction.version)
     correction.send(tx, readers, key=key, deadline=choose_delivery_deadline(tx.now, is_urgent=is_urgent))

@@ -5,6 +5,8 @@ is a special kind of update, which `reporting.py` sends. The commands that call 
 sender's rights.
 """
 
+from collections.abc import Iterable
+
 from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
@@ -16,6 +18,7 @@ from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_lead_ids
 from bot.facts.prompts import list_secretary_ids
 from bot.files.attaching import attach_files, list_attached_ids
+from bot.files.corrected_files import attach_as_correction
 from bot.files.removal import delete_thread_files, plan_file_deletion
 from bot.groups.cards.report_messages import UpdateCopied
 from bot.groups.cards.versions import name_publication
@@ -102,12 +105,19 @@ def post_publication(ctx: Context, output: Output) -> None:
 
 def edit_update(ctx: Context, update: Update, content: UpdateContent) -> Update:
     """Changes an update's text and objective, adds the files to those that it has, and returns it."""
-    attach_files(ctx.tx, Key.UPDATE.of(update.id), content.file_ids)
+    add_files(ctx, update, content.file_ids)
     if _has_same_content(update, content):
         return update
     edited = ctx.tx.updates.edit(update.id, content.text, content.objective, ctx.member.id)
     ctx.log("update-edited", Key.UPDATE.of(update.id), version=edited.version)
     return edited
+
+
+def add_files(ctx: Context, update: Update, file_ids: Iterable[int]) -> None:
+    if update.is_report:
+        attach_as_correction(ctx, Key.UPDATE.of(update.id), file_ids)
+    else:
+        attach_files(ctx.tx, Key.UPDATE.of(update.id), file_ids)
 
 
 def withdraw_update(ctx: Context, update: Update, hidden_reason: str | None = None) -> None:

@@ -18,7 +18,8 @@ from bot.facts.automatic_items import add_automatic_items
 from bot.facts.groups import find_lead, list_acting_roles, list_focal_point_ids
 from bot.facts.meetings import find_coming_meeting, have_reminders_begun
 from bot.facts.reports import list_groups_without_report
-from bot.files.attaching import attach_files, list_offered_ids
+from bot.files.attaching import list_offered_ids
+from bot.files.corrected_files import attach_as_correction
 from bot.groups.cards.privacy import render_common_note
 from bot.groups.cards.report_messages import ReportReminder, TroubleReported
 from bot.groups.cards.reports import render_report_content, render_saved_report
@@ -144,10 +145,10 @@ def send_report(
     tx.report_drafts.delete(group.id, meeting.id)
     existing_report = tx.updates.find_report(group.id, meeting.id)
     if existing_report and existing_report.content == content:
-        attach_files(tx, Key.UPDATE.of(existing_report.id), file_ids)
+        attach_as_correction(ctx, Key.UPDATE.of(existing_report.id), file_ids)
         return existing_report
     report = _store_report(ctx, group, meeting, content, existing_report)
-    attach_files(tx, Key.UPDATE.of(report.id), file_ids)
+    attach_as_correction(ctx, Key.UPDATE.of(report.id), file_ids)
     announce_update(ctx, report)
     # The report may give the group an item on the meeting's agenda.
     add_automatic_items(tx, meeting.id)

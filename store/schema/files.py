@@ -93,9 +93,12 @@ attachments = table(
     "attachments",
     Column("subject", Text, primary_key=True),
     Column("file_id", Id, ForeignKey("files.id"), primary_key=True, index=True),
+    optional_instant_column("attached_at"),
+    optional_instant_column("pinned_at"),
     without_rowid=True,
 )
 """What each file is attached to. `subject` is a key such as "update:12".
 
-An update that is posted to two groups shares its files.
+An update that is posted to two groups shares its files, and each group can pin them in its list of documents.
+`attached_at` is NULL for the rows of earlier releases.
 """

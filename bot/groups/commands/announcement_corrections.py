@@ -1,8 +1,8 @@
 """The command that sends a correction to the people who got an announcement by email.
 
-An announcement is stored as an `Update`. Its emails do not change when it is edited, withdrawn or hidden. The
-replies to those three commands therefore include `render_correction_offer`, whose button runs
-`send-correction`.
+An announcement is stored as an `Update`. Its emails do not change when it is edited, gets a file, or is
+withdrawn or hidden. The replies to those commands therefore include `render_correction_offer`, whose button
+runs `send-correction`.
 """
 
 from bot.commands.command import Param, Takes

@@ -20,22 +20,28 @@ from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.registry import Router
 from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.expecting import expect
-from bot.domain.files import MAX_ATTACHED_FILES, split_extension
+from bot.domain.files import MAX_ATTACHED_FILES, StoredFile, split_extension
+from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.questions import NEVER_MIND_BUTTON
 from bot.files.attaching import attach_offered_files, build_file_id_args, list_offered_files, list_offered_ids
-from bot.files.cards import join_file_names, render_files
+from bot.files.cards import join_file_names, render_file_links, render_files
+from bot.files.corrected_files import REPLACE_FILE_COMMAND, attach_as_correction
+from bot.files.removal import remove_from_subject
 from bot.groups.cards.updates import name_update
+from bot.groups.commands import reports
+from bot.groups.commands.announcement_corrections import render_correction_offer
 from bot.groups.commands.new_update import show_posted_update
 from bot.groups.commands.outputs import publish_output_button, require_version_for_file
 from bot.groups.commands.replies import require_reply_for_file
 from bot.groups.commands.update_changes import require_editable_update
+from bot.groups.publishing import add_files
 from bot.meetings.commands import backgrounds
 from bot.requests import Args, Reply
-from bot.views import Asks, Button, TextAnswer
+from bot.views import Asks, Button, Text, TextAnswer
 
 router = Router()
 
@@ -99,11 +105,84 @@ def add_file(ctx: Context) -> Reply:
     if not list_offered_ids(ctx):
         return ctx.show(title, *render_files(ctx.tx.files.list_attached(subject), ctx.l10n, ctx.url))
     kind, number = split_key(subject)
-    max_files = 1 if kind == Key.OUTPUT else MAX_ATTACHED_FILES
-    attach_offered_files(ctx, subject, max_files=max_files)
     if kind == Key.UPDATE:
-        return show_posted_update(ctx, expect(ctx.tx.updates.get(int(number))))
+        return _add_to_update(ctx, expect(ctx.tx.updates.get(int(number))), title)
+    if kind in tuple(BackgroundSubject):
+        attach_as_correction(ctx, subject, list_offered_ids(ctx))
+    else:
+        attach_offered_files(ctx, subject, max_files=MAX_ATTACHED_FILES if kind == Key.REMARK else 1)
     return ctx.show(title)
+
+
+def _add_to_update(ctx: Context, update: Update, title: str) -> Reply:
+    add_files(ctx, update, list_offered_ids(ctx))
+    correction_offer = render_correction_offer(ctx, update)
+    # The upload page leads back to the update, so its reply need not repeat it.
+    return (
+        show_posted_update(ctx, update, *correction_offer)
+        if ctx.in_chat
+        else ctx.show(title, *correction_offer)
+    )
+
+
+def _require_correctable_subject(ctx: Context) -> str:
+    """Returns the key of a paper or a report, and refuses unless the sender may change its files now."""
+    kind, number = split_key(ctx.text("subject"))
+    report = ctx.tx.updates.get(read_number(number)) if kind == Key.UPDATE else None
+    if report and report.is_report:  # any lead may correct it
+        group = ctx.tx.groups.lock(report.group_id)
+        reports.require_report_meeting(ctx, group)
+        reports.refuse_late_change(ctx, group, report.meeting_id)
+        return Key.UPDATE.of(report.id)
+    if kind not in tuple(BackgroundSubject):
+        raise Refusal("Only the files of papers and reports can be replaced.")
+    subject, _ = _find_subject(ctx)
+    return subject
+
+
+@router.command(
+    REPLACE_FILE_COMMAND,
+    Action.REPORT,
+    *backgrounds.BACKGROUND_ACTIONS,
+    hidden=True,
+    summary="Replace a file of a paper or a report with a corrected one",
+    example="replace-file item:4 8 7",
+    params=(
+        Param("subject", Takes.WORD, "Add to"),
+        Param("file", Takes.NUMBER, "File"),
+        Param("earlier", Takes.NUMBER, "Earlier file", optional=True),
+    ),
+    title="Replace a file",
+    requires=_require_correctable_subject,
+)
+def replace_file(ctx: Context) -> Reply:
+    """Removes the earlier file, and gives its name to the new one. Without an earlier one, both stay."""
+    subject = _require_correctable_subject(ctx)
+    file = _require_stored_file(ctx, subject, "file")
+    if not ctx.text("earlier"):
+        return ctx.show(ctx.l10n.words("Both files have been kept"), *_render_links(ctx, subject))
+    earlier = _require_stored_file(ctx, subject, "earlier")
+    if earlier.id != file.id:
+        ctx.tx.files.copy_pin(subject, earlier.id, file.id)
+        remove_from_subject(ctx.tx, subject, earlier.id)
+        stem, _ = split_extension(earlier.name)
+        ctx.tx.files.rename(file.id, f"{stem}.{split_extension(file.name)[1]}")
+    return ctx.show(
+        ctx.l10n.words("{name} has been replaced", name=earlier.name), *_render_links(ctx, subject)
+    )
+
+
+def _require_stored_file(ctx: Context, subject: str, param_name: str) -> StoredFile:
+    file = ctx.tx.files.lock(ctx.number(param_name))
+    if file is None or not file.is_kept_or_waiting or subject not in ctx.tx.files.list_subjects(file.id):
+        raise Refusal("This file is no longer available.")
+    if file.is_waiting:
+        raise Refusal("{name} is still being downloaded.", name=file.name, remedy="Try again in a minute.")
+    return file
+
+
+def _render_links(ctx: Context, subject: str) -> list[Text]:
+    return render_file_links(ctx.tx.files.list_attached(subject), ctx.l10n, ctx.url)
 
 
 @router.command(

@@ -27,8 +27,10 @@ from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import can_edit_agenda, can_edit_background, list_agenda_items, locate_background
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
-from bot.files.attaching import attach_offered_files, list_offered_files
+from bot.files.attaching import list_offered_files, list_offered_ids
 from bot.files.cards import format_file_name, upload_button
+from bot.files.corrected_files import attach_as_correction
+from bot.files.removal import remove_from_subject
 from bot.meetings.commands.agenda_items import require_open_agenda
 from bot.meetings.item_choice import require_agenda_item
 from bot.meetings.meeting_choice import require_named_meeting
@@ -197,21 +199,14 @@ def _ask_before_saving(ctx: Context, title: str, old_text: str, new_text: str) -
 
 
 def _remove_chosen_files(ctx: Context, about: BackgroundSubject, subject_id: int) -> None:
-    """Removes the files that are ticked in the form.
-
-    A file that is also attached to something else is only detached from this background. For example, if this
-    vote repeats an earlier one, the earlier vote keeps the file.
-    """
+    """Removes the files that are ticked in the form."""
     subject = about.build_key(subject_id)
     for file_id in parse_file_ids(ctx.request.args.fields.get(REMOVE_FILES_FIELD, "")):
         file = ctx.tx.files.lock(file_id)
         subjects = ctx.tx.files.list_subjects(file_id)
         if file is None or file.removed_at or subject not in subjects:
             continue
-        if len(subjects) > 1:
-            ctx.tx.files.detach(subject, file_id)
-        else:
-            ctx.tx.files.remove(file_id, reason="")
+        remove_from_subject(ctx.tx, subject, file_id)
 
 
 def find_background_subject(ctx: Context) -> tuple[BackgroundSubject, int, str]:
@@ -290,7 +285,7 @@ def save_background(
 ) -> Reply:
     """Stores the background, attaches the files of the request, and returns the reply."""
     ctx.tx.backgrounds.set(about, subject_id, new_background, ctx.member.id)
-    attach_offered_files(ctx, about.build_key(subject_id))
+    attach_as_correction(ctx, about.build_key(subject_id), list_offered_ids(ctx))
     saved = ctx.tx.backgrounds.get(about, subject_id)
     return ctx.show(
         ctx.l10n.words("Background and papers saved"),
