@@ -86,6 +86,10 @@ class Localizer:
     """Returns the name of a date's month."""
     zones_of: ZoneLookup = lambda _: ()
     """Returns the IANA time zones of a country or a city, such as “Londres”."""
+    list_languages: Callable[[], Mapping[str, str]] = dict
+    """Returns the names of the world's languages, by codes such as "sw"."""
+    day_and_month: Callable[[date], str] = date.isoformat
+    """Formats a date of this year: “12 Jan”."""
     length: Callable[[timedelta], str] = str
     """Formats a duration: “48 hours”."""
     weekday: Callable[[date], str] = date.isoformat

@@ -64,6 +64,8 @@ def load_localizers() -> Localizers:
             day=partial(format_day, language=language),
             month=partial(times.format_month, language=language),
             zones_of=partial(times.list_zones, languages=tuple(files)),
+            list_languages=partial(times.list_languages, language),
+            day_and_month=partial(times.format_day_and_month, language=language),
             length=partial(format_duration, language=language),
             weekday=partial(times.format_short_day, language=language),
             read_markdown=read_markdown,

@@ -44,6 +44,17 @@ def format_moment(at: datetime, zone: str, language: Language, *, year: int = 0)
     return f"{moment} ({format_zone_city(zone_info.key, language)})"
 
 
+@cache
+def list_languages(language: Language) -> Mapping[str, str]:
+    """Returns the names of all languages by their codes, without regional variants."""
+    names = _load_locale(language).languages
+    return {code: name for code, name in names.items() if code.isalpha() and len(code) <= 3}
+
+
+def format_day_and_month(day: date, language: Language) -> str:
+    return format_skeleton("MMMd", day, locale=_load_locale(language))
+
+
 def format_zone_city(zone: str, language: Language) -> str:
     """Returns the city of an IANA time zone in a language: "Roma"."""
     names = _load_locale(language).time_zones.get(zone, {})

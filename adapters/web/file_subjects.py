@@ -5,15 +5,17 @@ identified by a key such as "update:12", or "output:3:2" for version 2 of output
 """
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from adapters.web.visits import Visit
 from bot.domain.files import MAX_ATTACHED_FILES
+from bot.domain.groups.outputs import Translation
 from bot.domain.keys import Key, split_key
 from bot.domain.votes.votes import VoteState
 from bot.facts.agenda import locate_background, was_discarded_unseen
 from bot.groups.cards.replies import name_reply
 from bot.groups.cards.updates import name_update
+from bot.groups.cards.versions import name_translated_version
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from bot.views import plain
@@ -43,6 +45,8 @@ def find_subject(tx: Transaction, key: str, visit: Visit) -> FileSubject | None:
 
     The caller must have checked that the reader is a confirmed member.
     """
+    if translation := Translation.parse(key):
+        return _find_translation(tx, translation, visit)
     match = _KEY.fullmatch(key)
     if match is None:
         return None
@@ -80,10 +84,17 @@ def _find_reply(tx: Transaction, number: int, visit: Visit) -> FileSubject | Non
 
 def _find_version(tx: Transaction, number: int, version: int, visit: Visit) -> FileSubject | None:
     output = tx.outputs.get(number)
-    if output is None or all(output_version.number != version for output_version in output.versions):
+    if output is None or not output.has_version(version):
         return None
     title = visit.l10n.words("{title}, version {version}", title=output.title, version=version)
     return FileSubject(Key.OUTPUT.of(number, version), title, f"/outputs/{number}", max_files=1)
+
+
+def _find_translation(tx: Transaction, translation: Translation, visit: Visit) -> FileSubject | None:
+    version = _find_version(tx, translation.output_id, translation.version, visit)
+    if version is None:
+        return None
+    return replace(version, key=translation.key, title=name_translated_version(tx, translation, visit.l10n))
 
 
 def _find_item(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:

@@ -66,6 +66,8 @@ class Key(StrEnum):
     """The note in an update's thread that replies are shared."""
     TIMER = "timer"
     TOKEN = "token"  # noqa: S105
+    TRANSLATION = "translation"
+    """The translation of an output's version: "translation:3:2:fr" is version 2 of output 3 in French."""
     UPDATE = "update"
     VOTE = "vote"
     WEBHOOK = "webhook"

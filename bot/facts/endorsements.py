@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from bot.domain.files import FileState, StoredFile
 from bot.domain.groups.groups import Group
-from bot.domain.groups.outputs import Output
+from bot.domain.groups.outputs import Output, Translation, list_translations
 from bot.domain.keys import Key, split_key
 from bot.domain.profiles import Profile
 from bot.domain.votes.endorsements import Endorsement, EndorsementSubject, SubjectKind, determine_endorsement
@@ -71,6 +71,16 @@ def find_version_file(tx: Transaction, output_id: int, version: int) -> StoredFi
     """
     attached = tx.files.list_attached(Key.OUTPUT.of(output_id, version))
     return next((file for file in attached if file.state is not FileState.NOT_KEPT), None)
+
+
+def find_translation_file(tx: Transaction, translation: Translation) -> StoredFile | None:
+    return next((file for file in tx.files.list_attached(translation.key) if file.is_kept_or_waiting), None)
+
+
+def map_translation_files(tx: Transaction, output: Output, version: int) -> dict[str, StoredFile]:
+    """Returns the files of a version's translations, by the codes of their languages."""
+    files = {one.language: find_translation_file(tx, one) for one in list_translations(output, version)}
+    return {language: file for language, file in files.items() if file}
 
 
 def find_subject_file(tx: Transaction, subject: EndorsementSubject) -> StoredFile | None:

@@ -66,7 +66,7 @@ def shows_verification_codes(tx: Transaction) -> bool:
 _COMMANDS_BY_FEATURE: Mapping[Callable[[Transaction], bool], tuple[str, ...]] = {
     uses_sessions: ("session", "add-session", "cancel-session"),
     uses_sites: ("site", "add-site", "change-site"),
-    uses_outputs: ("output", "outputs"),
+    uses_outputs: ("output", "outputs", "add translation"),
     uses_seats: ("seat", "vacate", "offer"),
     uses_mandates: ("mandate", "amend", "adopt"),
     elects_officers: ("elect",),

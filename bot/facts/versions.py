@@ -58,6 +58,11 @@ def needs_version_choice(tx: Transaction, vote: Vote) -> bool:
     return tx.votes.get_declined_version(vote.id) < newer.version
 
 
+def list_votes_awaiting_choice(tx: Transaction, newer: EndorsementSubject) -> list[Vote]:
+    """Returns the votes on earlier versions of the same output or mandate that need that choice."""
+    return [vote for vote in tx.votes.about_subject(newer.unversioned) if needs_version_choice(tx, vote)]
+
+
 def is_on_closed_agenda(tx: Transaction, vote: Vote) -> bool:
     """Whether the vote's item is on an agenda that has closed (its "freeze").
 

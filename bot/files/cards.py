@@ -199,9 +199,9 @@ def describe_attachment_subject(tx: Transaction, subject: str, l10n: Localizer) 
     """Returns a sentence that says what a file is attached to. `subject` is a key such as "update:12"."""
     kind, number = split_key(subject)
     match kind:
-        case Key.OUTPUT:
+        case Key.OUTPUT | Key.TRANSLATION:
             title = expect(tx.outputs.get(int(number))).title
-            _, _, version = subject.rpartition(":")  # "output:3:2" is version 2 of a group's document
+            version = subject.split(":")[2]  # "output:3:2" is version 2 of a group's document
             return l10n.words("Attached to “{title}”, version {version}.", title=title, version=version)
         case Key.UPDATE:
             group = tx.groups.get(expect(tx.updates.get(int(number))).group_id)

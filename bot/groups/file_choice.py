@@ -25,7 +25,7 @@ CHOSEN_FILE_FIELD = "chosen-file"
 
 def ask_which_file(ctx: Context, title: str, link: str) -> Reply | None:
     """Returns the question with one button per file, or None if there is nothing to choose."""
-    usable_files = _list_usable_files(ctx)
+    usable_files = list_usable_files(ctx)
     if len(usable_files) <= 1:
         return None
     if len(title) + len(link) > MAX_BUTTON_ARGUMENT_LENGTH:  # a button could not carry them
@@ -35,16 +35,13 @@ def ask_which_file(ctx: Context, title: str, link: str) -> Reply | None:
         )
     card = ctx.l10n.card(
         ctx.l10n.words("Which file should {group} publish?", group=ctx.group()),
-        ctx.l10n.text(
-            "A published version can only have one file and cannot be withdrawn. "
-            "The other files will not be saved."
-        ),
+        ctx.l10n.text("A published version can only have one file. The other files will not be saved."),
         *(_publish_file_button(ctx, file, title, link) for file in usable_files),
     )
     return Reply(card, is_question=True)
 
 
-def _list_usable_files(ctx: Context) -> list[StoredFile]:
+def list_usable_files(ctx: Context) -> list[StoredFile]:
     """Returns the request's files that can become the version's file: they are stored or still downloading.
 
     After a choice, it returns only the chosen one.
@@ -57,6 +54,7 @@ def _list_usable_files(ctx: Context) -> list[StoredFile]:
     if not chosen:
         refusal = Refusal("This file is no longer available.", remedy="Send the file again.")
         raise refusal.offer("Outputs", "outputs")
+    ctx.pinned_values[CHOSEN_FILE_FIELD] = choice  # a preview may follow
     return chosen
 
 
@@ -89,7 +87,7 @@ def attach_version_file(ctx: Context, subject: EndorsementSubject) -> list[Text]
     If no file is usable, all of them are attached, and remain mere links.
     """
     offered_files = list_offered_files(ctx)
-    files_to_attach = _list_usable_files(ctx) or offered_files
+    files_to_attach = list_usable_files(ctx) or offered_files
     attach_files(ctx.tx, str(subject), (file.id for file in files_to_attach), max_files=1)
     surplus_files = [
         file

@@ -12,6 +12,7 @@ from bot.domain.groups.outputs import Output
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action, Actor, Target
 from bot.domain.votes.endorsements import EndorsementSubject
+from bot.files.cards import upload_button
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button
@@ -35,7 +36,7 @@ def offer_version_file(tx: Transaction, actor: Actor, output: Output, l10n: Loca
 
 
 def offer_replacement_file(ctx: Context, files: Iterable[StoredFile]) -> Iterator[Button]:
-    """Yields an *Add a file* button for each version whose file is among `files` and was not stored."""
+    """Yields *Add a file* for each version or translation whose file is among `files` and was not stored."""
     failed_files = (file for file in files if file.problem)
     # A file's subjects are the things to which it is attached, such as an update or an output's version.
     subject_keys = {key for file in failed_files for key in ctx.tx.files.list_subjects(file.id)}
@@ -45,3 +46,5 @@ def offer_replacement_file(ctx: Context, files: Iterable[StoredFile]) -> Iterato
             # An `EndorsementSubject` identifies one version of an output, by a key such as "output:3:2".
             version = EndorsementSubject.parse(key)
             yield from offer_subject_file(ctx.tx, ctx.actor, version, ctx.l10n)
+        elif kind == Key.TRANSLATION:
+            yield upload_button(key, ctx.l10n)

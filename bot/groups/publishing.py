@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
-from bot.domain.groups.outputs import Output
+from bot.domain.groups.outputs import Output, list_translations
 from bot.domain.groups.updates import Update, UpdateContent, UpdateOrigin
 from bot.domain.keys import Key, join_key
 from bot.domain.markdown_writing import escape_plain_text
@@ -21,7 +21,7 @@ from bot.files.attaching import attach_files, list_attached_ids
 from bot.files.corrected_files import attach_as_correction
 from bot.files.removal import delete_thread_files, plan_file_deletion
 from bot.groups.cards.report_messages import UpdateCopied
-from bot.groups.cards.versions import name_publication
+from bot.groups.cards.versions import name_publication, read_published_version
 from bot.groups.chat_updates import UpdateDeleted
 from bot.groups.lifecycle import reactivate_group
 from bot.groups.report_drafts import has_copying_draft, list_copying_reports
@@ -128,6 +128,7 @@ def withdraw_update(ctx: Context, update: Update, hidden_reason: str | None = No
     """
     is_message_deleted = ctx.request.is_deleted
     ctx.tx.updates.withdraw(update.id, hidden_reason, is_deleted=is_message_deleted)
+    withdraw_announced_version(ctx.tx, update)
     ctx.log(name_removal_event(update, hidden_reason), Key.UPDATE.of(update.id))
     if is_message_deleted:
         key = join_key(UpdateDeleted.name, update.id, ctx.now)
@@ -138,6 +139,16 @@ def withdraw_update(ctx: Context, update: Update, hidden_reason: str | None = No
     if not update.is_report:
         withdrawn_update = expect(ctx.tx.updates.get(update.id))  # `update` still has the state from before
         _notify_of_copies(ctx.tx, withdrawn_update)
+
+
+def withdraw_announced_version(tx: Transaction, update: Update) -> None:
+    """If the update announces a version of an output, withdraws that version and deletes its files."""
+    if not update.is_publication:
+        return
+    output, subject = read_published_version(tx, update)
+    tx.outputs.withdraw_version(output.id, subject.version)
+    for key in (str(subject), *(one.key for one in list_translations(output, subject.version))):
+        tx.files.delete_attached(key)
 
 
 def make_withdrawal_final(ctx: Context, update: Update, hidden_reason: str | None = None) -> None:

@@ -8,7 +8,7 @@ is a comment on a vote or a reply to an update.
 from bot.domain.high_water import Removal
 from bot.domain.keys import Key
 from bot.files.removal import delete_thread_files
-from bot.groups.publishing import name_removal_event
+from bot.groups.publishing import name_removal_event, withdraw_announced_version
 from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.votes.closing import withdraw_poll
@@ -33,6 +33,7 @@ def _remove_update(tx: Transaction, update_id: int, hidden_reason: str | None) -
     update = tx.updates.get(update_id)
     if update and update.withdrawn_at is None:
         tx.updates.withdraw(update.id, hidden_reason)
+        withdraw_announced_version(tx, update)
         delete_thread_files(tx, update.id)
         tx.log.append(name_removal_event(update, hidden_reason), Key.UPDATE.of(update.id), {})
 

@@ -22,7 +22,7 @@ from bot.domain.policy import Action, Actor, is_allowed
 from bot.domain.profiles import Profile
 from bot.domain.refusal import Phrase, Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text, read_number
-from bot.domain.votes.endorsements import EndorsementSubject, is_undecided
+from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind, is_undecided
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import list_agenda_items
@@ -35,6 +35,7 @@ from bot.facts.endorsements import (
 )
 from bot.facts.routine import find_vote_item
 from bot.facts.usage import uses_mandates
+from bot.facts.versions import list_votes_awaiting_choice
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.requests import Args
@@ -44,12 +45,13 @@ from bot.votes.cards.endorsements import (
     format_endorsement_question,
     list_generated_questions,
 )
+from bot.votes.lookup import is_private_draft
 
 
 def check_endorsement_vote(tx: Transaction, rule: Rule, ignored_vote_id: int = 0) -> None:
     """Refuses an endorsement vote if it would change nothing or duplicates another.
 
-    It also refuses the vote if its file is still downloading.
+    It also refuses the vote if its file is still downloading, or its version is withdrawn.
 
     `ignored_vote_id` is the vote that is being checked, which is not its own duplicate.
     """
@@ -68,6 +70,15 @@ def check_endorsement_vote(tx: Transaction, rule: Rule, ignored_vote_id: int = 0
         raise refusal
     if refusal := find_pending_file_refusal(tx, subject):
         raise refusal
+    refuse_withdrawn_version(tx, subject)
+
+
+def refuse_withdrawn_version(tx: Transaction, subject: EndorsementSubject) -> None:
+    """A private draft does not keep its version from being withdrawn."""
+    output = tx.outputs.get(int(subject.key)) if subject.kind is SubjectKind.OUTPUT else None
+    if output and not output.has_version(subject.version):
+        refusal = Refusal("Version {version} has been withdrawn.", version=subject.version)
+        raise refusal.offer("Outputs", "outputs")
 
 
 def find_pending_file_refusal(tx: Transaction, subject: EndorsementSubject) -> Refusal | None:
@@ -390,6 +401,8 @@ def build_endorsement_buttons(
         return (Button(label, "motion", (plenary, "as", profile.slug)),)
     if find_redundant_vote_refusal(tx, subject, withdraws=False) or has_draft_on_agenda(tx, subject):
         return ()
+    if any(not is_private_draft(tx, vote) for vote in list_votes_awaiting_choice(tx, subject)):
+        return ()  # that vote can be switched to this version
     question = format_endorsement_question(tx, subject, l10n)
     return (Button(label, "motion", (plenary, question, "as", profile.slug, "on", str(subject))),)
 

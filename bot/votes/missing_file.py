@@ -64,8 +64,7 @@ def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version:
             version=version,
             remedy="To share another file, publish a new version.",
         )
-    votes = tx.votes.about_subject(str(EndorsementSubject.of_output(output, version)))
-    requests = [vote for vote in votes if _is_endorsement_request(tx, vote)]
+    requests = list_endorsement_requests(tx, EndorsementSubject.of_output(output, version))
     if not requests:
         return None
     refusal = Refusal(
@@ -77,6 +76,11 @@ def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version:
     if not other_requests and request.state is VoteState.DRAFT and may_change_draft(tx, actor, request):
         refusal.offer("Discard draft", "discard", str(request.id))
     return refusal
+
+
+def list_endorsement_requests(tx: Transaction, subject: EndorsementSubject) -> list[Vote]:
+    """Returns the votes that name a version, so that it must stay as it is."""
+    return [vote for vote in tx.votes.about_subject(str(subject)) if _is_endorsement_request(tx, vote)]
 
 
 def _is_endorsement_request(tx: Transaction, vote: Vote) -> bool:

@@ -341,8 +341,11 @@ output_versions = table(
     text_column("url"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     instant_column("at"),
+    optional_instant_column("withdrawn_at"),
+    Column("languages", Text),
     without_rowid=True,
 )
+"""`languages` has the codes of a version's translations, separated by spaces. Their files are attachments."""
 
 
 calls = table(

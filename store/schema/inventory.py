@@ -107,7 +107,7 @@ INVENTORY: Mapping[str, TableInventory] = {
     ),
     "update_versions": TableInventory(PersonalDataKind.WORDINGS, words="text"),
     "outputs": TableInventory(words="title"),
-    "output_versions": TableInventory(PersonalDataKind.WORK, words="url"),
+    "output_versions": TableInventory(PersonalDataKind.WORK, words="url", codes="languages"),
     "calls": TableInventory(PersonalDataKind.WORK, words="topic link place", codes="zone"),
     "call_series": TableInventory(PersonalDataKind.WORK, words="topic link place", codes="rhythm zone"),
     "call_absences": _erased_with_member(PersonalDataKind.ABSENCES),

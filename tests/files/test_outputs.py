@@ -160,9 +160,9 @@ def test_several_files_are_refused_if_no_button_can_carry_the_link(club: FileClu
 def test_a_form_with_several_files_also_asks_which_one(club: FileClub) -> None:
     club.chats("Jo", PUBLISH)
     form = press(club, club.sends("Jo", "", GUIDE | FINAL), "Publish an output").view
-    warning = club.fills_in("Jo", form, group="woodwork", title="Lathe guide")
+    question = club.fills_in("Jo", form, group="woodwork", title="Lathe guide")
 
-    press(club, press(club, warning, "Publish new version"), "final.pdf")
+    press(club, press(club, question, "final.pdf"), "Publish new version")
 
     assert get_file(club, version=2).name == "final.pdf"
 
@@ -262,15 +262,16 @@ def test_a_version_that_does_not_exist_gets_no_file(club: FileClub, subject: str
     assert club.sends("Jo", f"add-file {subject}", GUIDE).view.title == "You cannot add a file here"
 
 
-@pytest.mark.parametrize(
-    "line", ["withdraw 1 yes", "edit 1 Never mind.", "hide update 1 It is wrong.", "add-file update:1"]
-)
-def test_a_version_cannot_be_taken_back_like_an_update(club: FileClub, line: str) -> None:
+@pytest.mark.parametrize("line", ["edit 1 Never mind.", "hide update 1 It is wrong.", "add-file update:1"])
+def test_a_version_cannot_be_edited_or_hidden_like_an_update(club: FileClub, line: str) -> None:
     club.sends("Jo", PUBLISH, GUIDE)
 
-    assert club.chats("Jo", line).title == "A published version cannot be edited, withdrawn or hidden"
+    refusal = club.chats("Jo", line)
+
+    assert refusal.title == "A published version cannot be edited or hidden"
+    assert "Withdraw version 1" in list_labels(refusal)
     for command in ("updates", "read-update 1"):
-        assert {"Edit", "Withdraw", "Hide"}.isdisjoint(list_labels(club.chats("Jo", command)))
+        assert {"Edit", "Hide"}.isdisjoint(list_labels(club.chats("Jo", command)))
 
 
 def test_neither_undo_nor_a_deleted_message_takes_a_version_back(club: FileClub) -> None:

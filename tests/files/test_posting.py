@@ -291,16 +291,6 @@ def test_nobody_posts_the_file_of_another_member(club: FileClub) -> None:
     assert club.list_files() == []
 
 
-def test_a_reply_keeps_the_link(club: FileClub) -> None:
-    club.chats("Kim", f"update woodwork: {NEWS}")
-
-    reply = club.sends("Lee", "reply update 1 Here is the plan.", PLAN)
-
-    assert "Only a link to plan.pdf is saved" in read_view(reply.view)
-    assert "Files can only be attached to updates, reports, outputs and papers." in read_view(reply.view)
-    assert not club.host.downloaded
-
-
 def test_a_file_that_the_platform_does_not_hand_over_stays_a_link(club: FileClub) -> None:
     message = club.write_message("Kim", f"update woodwork: {NEWS}", PLAN)
 

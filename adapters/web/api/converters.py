@@ -228,7 +228,7 @@ def _convert_file(reader: ApiReader, file: StoredFile) -> schemas.File:
 def select_versions(reader: ApiReader, output: Output) -> Output | None:
     """Returns the output with only the versions that the token may read, or None if there are none."""
     if reader.has_member_scope:
-        return output
+        return output if output.versions else None
     return endorsements.filter_endorsed_versions(reader.tx, output) if reader.has_public_board else None
 
 

@@ -23,6 +23,7 @@ from bot.files.cards import upload_button
 from bot.groups.cards import updates as cards
 from bot.groups.cards.replies import can_reply
 from bot.groups.cards.update_lists import fit_content
+from bot.groups.cards.versions import offer_publication_withdrawal
 from bot.ports import Transaction
 from bot.views import Element, Link, Prose, Text, plain
 from bot.votes.cards.remarks import render_remark_buttons, render_remark_content
@@ -116,8 +117,8 @@ def describe_post(
         "author": tx.people.member(update.member_id).name,
         "about": " · ".join(filter(None, details)),
         "takes_replies": can_reply(tx, update),
-        # A publication is the update that announces an output. It has no buttons to edit, withdraw or hide
-        # it.
+        # A publication is the update that announces an output. It can only be withdrawn, with its version.
+        "version_buttons": offer_publication_withdrawal(tx, actor, update, l10n),
         "is_own": is_own and not update.is_publication,
         # At the limit, *Remove a file* takes the place of *Add a file*.
         "is_full": has_max_files,

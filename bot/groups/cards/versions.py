@@ -4,19 +4,27 @@ Such a document is an `Output`. In this file, `subject` identifies one version o
 endorse.
 """
 
+from collections.abc import Iterable
 from urllib.parse import urlsplit
 
 from bot.domain.expecting import expect
-from bot.domain.groups.outputs import Output
+from bot.domain.groups.outputs import Output, Translation
 from bot.domain.groups.updates import Update
-from bot.domain.votes.endorsements import EndorsementSubject
+from bot.domain.policy import Action, Actor, Target, is_allowed
+from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.facts.endorsements import find_endorsement
+from bot.facts.privacy import is_hidden
+from bot.files.attaching import build_file_id_args
 from bot.groups.cards.replies import reply_button
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Card, Element, Link, Spans, Strong, Style, Text, join_facts
-from bot.votes.cards.endorsements import describe_endorsement, describe_shared_note
-from bot.votes.cards.version_files import render_version_file
+from bot.requests import Args
+from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, join_facts
+from bot.votes.cards.endorsements import describe_endorsement, describe_shared_note, name_version
+from bot.votes.cards.version_files import name_translation, render_version_file
+from bot.votes.missing_file import list_endorsement_requests
+
+ADD_TRANSLATION_COMMAND = "add translation"
 
 
 def read_published_version(tx: Transaction, update: Update) -> tuple[Output, EndorsementSubject]:
@@ -30,6 +38,12 @@ def name_publication(tx: Transaction, output: Output, version: int, l10n: Locali
     return l10n.words(
         "{group} has published “{title}”, version {version}", group=group, title=output.title, version=version
     )
+
+
+def name_translated_version(tx: Transaction, translation: Translation, l10n: Localizer) -> str:
+    """Returns a title such as “Storage standard, version 2 (French translation)”."""
+    subject = EndorsementSubject(SubjectKind.OUTPUT, str(translation.output_id), translation.version)
+    return f"{name_version(tx, subject, l10n)} ({name_translation(translation.language, l10n)})"
 
 
 def render_publication_card(tx: Transaction, update: Update, l10n: Localizer, url: str) -> Card:
@@ -55,6 +69,36 @@ def render_publication(tx: Transaction, update: Update, l10n: Localizer, url: st
         *_render_file_and_link(tx, output, subject, l10n, url),
         *([l10n.paragraph(*status, style=Style.MUTED)] if status else []),
     ]
+
+
+def offer_withdrawal(
+    tx: Transaction, reader: Actor, output: Output, version: int, l10n: Localizer
+) -> tuple[Button, ...]:
+    """Returns the button that withdraws a version, if the reader runs its group and no vote names it."""
+    may_run = is_allowed(reader, Action.RUN_GROUP, Target(group_id=output.group_id))
+    if not may_run or is_hidden(tx, tx.groups.get(output.group_id)):
+        return ()
+    update = tx.updates.find_publication(output, version)
+    if update is None or list_endorsement_requests(tx, EndorsementSubject.of_output(output, version)):
+        return ()
+    return (l10n.button("Withdraw version {version}", "withdraw", str(update.id), version=version),)
+
+
+def offer_publication_withdrawal(
+    tx: Transaction, reader: Actor, update: Update, l10n: Localizer
+) -> tuple[Button, ...]:
+    """Like `offer_withdrawal`, for the version that an update announces. Other updates get no button."""
+    if not update.is_publication or update.withdrawn_at:
+        return ()
+    output, subject = read_published_version(tx, update)
+    return offer_withdrawal(tx, reader, output, subject.version, l10n)
+
+
+def add_translation_button(
+    subject: EndorsementSubject, l10n: Localizer, file_ids: Iterable[int] = ()
+) -> Button:
+    args = Args.from_names({"output": str(subject), **build_file_id_args(file_ids)})
+    return l10n.button("Add a translation", ADD_TRANSLATION_COMMAND, *args.to_button(), form=True)
 
 
 def _render_file_and_link(

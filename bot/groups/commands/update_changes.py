@@ -5,7 +5,8 @@ public reason. If the author deletes the update's chat message, the request and 
 `is_deleted`. The author can still undo such a withdrawal by restoring the message.
 
 Announcements, reports and *publications* (the posts about a new version of an output, which is a group's
-document) are stored as updates too, so these commands also handle them. A publication cannot be changed.
+document) are stored as updates too, so these commands also handle them. A publication can only be withdrawn,
+by those who run its group, and that withdraws its version.
 
 A reply or a question that repeats an update names it in `quotes`, so that it is edited when the update
 changes. `Key.POSTED` means the update as its author sees it, and `Key.OPENED` as any reader does.
@@ -20,6 +21,7 @@ from bot.commands.forms import build_form, open_form
 from bot.commands.params import CONFIRM_PARAM
 from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.commands.registry import Router
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key
@@ -27,12 +29,15 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import Vote
+from bot.facts.privacy import refuse_outsider
+from bot.facts.votes import lock_vote
 from bot.files.attaching import count_files
 from bot.files.removal import list_thread_subjects
 from bot.groups import publishing, reporting
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text_or_nothing
 from bot.groups.cards.updates import UpdateHidden
+from bot.groups.cards.versions import offer_publication_withdrawal, read_published_version
 from bot.groups.commands import announcing, reports
 from bot.groups.commands.announcement_corrections import render_correction_offer
 from bot.groups.commands.announcing import authorise_announcing
@@ -49,6 +54,7 @@ from bot.groups.commands.updates import require_update
 from bot.groups.report_drafts import list_copying_reports
 from bot.requests import IN_PLACE_FIELD, Args, Reply
 from bot.views import Element, Form, Style
+from bot.votes.missing_file import list_endorsement_requests
 
 router = Router()
 
@@ -232,6 +238,7 @@ def _edit_report(ctx: Context, report: Update, group: Group) -> Reply:
 @router.command(
     "withdraw",
     Action.EDIT_UPDATE,
+    Action.RUN_GROUP,
     summary="Withdraw one of your updates",
     example="withdraw 12",
     params=(OWN_UPDATE_PARAM, CONFIRM_PARAM),
@@ -247,7 +254,7 @@ def withdraw_update(ctx: Context) -> Reply:
     vote_draft = _find_own_vote_draft(ctx)
     discard_label = phrase("Discard draft {number}", number=vote_draft.id) if vote_draft else None
     try:
-        update = _require_own_update(ctx)
+        update = _require_withdrawable_update(ctx)
     except Refusal as refusal:
         if vote_draft and discard_label:
             refusal.offer(discard_label, "discard", str(vote_draft.id))
@@ -277,6 +284,25 @@ def withdraw_update(ctx: Context) -> Reply:
     )
 
 
+def _require_withdrawable_update(ctx: Context) -> Update:
+    update = require_update(ctx)
+    if not update.is_publication:
+        return _require_own_update(ctx)
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=update.group_id))
+    refuse_outsider(ctx.tx, ctx.tx.groups.lock(update.group_id))
+    _, subject = read_published_version(ctx.tx, update)
+    for draft in ctx.tx.votes.about_subject(str(subject)):
+        lock_vote(ctx.tx, draft.id)  # somebody may be opening it
+    if votes := list_endorsement_requests(ctx.tx, subject):
+        raise Refusal(
+            "Version {version} cannot be withdrawn because vote {number} refers to it.",
+            version=subject.version,
+            number=votes[0].id,
+            remedy="Publish a new version to replace this one. The secretariat can remove the attached file.",
+        ).offer("Details", "vote", str(votes[0].id))
+    return update
+
+
 def _confirm_withdrawal(ctx: Context, update: Update, vote_draft: Vote | None) -> None:
     """Shows the update, and asks the sender to confirm.
 
@@ -288,6 +314,8 @@ def _confirm_withdrawal(ctx: Context, update: Update, vote_draft: Vote | None) -
     cancel_args = Args.from_names({"update": str(update.id), **in_place_field})
     if update.is_announcement:
         title = ctx.l10n.words("Withdraw this announcement?")
+    elif update.is_publication:
+        title = ctx.l10n.words("Withdraw version {version}?", version=expect(update.output_version))
     else:
         title = ctx.l10n.words("Withdraw update {number}?", number=update.id)
     ctx.confirm(
@@ -306,6 +334,11 @@ def _render_loss_warning(ctx: Context, update: Update) -> Element:
     minutes = ctx.tx.minutes.get(update.meeting_id) if update.is_report and update.meeting_id else None
     if minutes and minutes.published_at:
         return ctx.muted("The text will remain in the published minutes. You cannot undo this.")
+    if update.is_publication:
+        return ctx.muted(
+            "The link and the files of this version will be removed, but emails that have been sent cannot "
+            "be changed. You cannot undo this."
+        )
     warning = ctx.l10n.words(
         "The text will be removed from messages and pages, but will stay in the database and in sent emails. "
         "You cannot undo this."
@@ -330,12 +363,15 @@ def _require_hideable_update(ctx: Context) -> Update:
 
 
 def _refuse_publication(ctx: Context, update: Update) -> None:
-    """Refuses to change the post about a published version, which people may have read or voted on."""
+    """Refuses to edit or hide the post about a published version, whose text Plenary writes."""
     if update.is_publication:
-        raise Refusal(
-            "A published version cannot be edited, withdrawn or hidden.",
-            remedy="Publish a new version to replace this one. The secretariat can remove the attached file.",
-        ).offer("Outputs", "outputs", ctx.tx.groups.get(update.group_id).slug)
+        refusal = Refusal(
+            "A published version cannot be edited or hidden.",
+            remedy="A lead can publish a new version, or withdraw this one as long as no vote refers to it.",
+        )
+        for button in offer_publication_withdrawal(ctx.tx, ctx.actor, update, ctx.l10n):
+            refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
+        raise refusal.offer("Outputs", "outputs", ctx.tx.groups.get(update.group_id).slug)
 
 
 def _render_hiding_warning(ctx: Context, update: Update) -> tuple[Element, ...]:

@@ -21,6 +21,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import VoteState
+from bot.facts.privacy import refuse_outsider
 from bot.files.cards import describe_attachment_subject, format_file_name
 from bot.files.notices import FileRemoved
 from bot.files.removal import remove_file
@@ -123,7 +124,7 @@ def remove_any_file(ctx: Context) -> Reply:
 
 
 def _require_deletable_file(ctx: Context) -> StoredFile:
-    """Returns the requested file if it is attached only to updates and replies that the sender may edit.
+    """Returns the requested file if it belongs only to the sender's posts, or is their group's translation.
 
     Refuses the file of an output or a background, because it may be what people vote on.
     """
@@ -137,6 +138,10 @@ def _require_deletable_file(ctx: Context) -> StoredFile:
             ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
         elif kind == Key.REMARK:
             ctx.authorise(Action.EDIT_REMARK, Target(member_id=file.member_id))
+        elif kind == Key.TRANSLATION:
+            group = ctx.tx.groups.get(expect(ctx.tx.outputs.get(int(number))).group_id)
+            ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
+            refuse_outsider(ctx.tx, group)
         else:
             raise Refusal("Only the secretariat can remove this file.")
     return file
@@ -148,6 +153,7 @@ def _require_deletable_file(ctx: Context) -> StoredFile:
     Action.ADMINISTER,
     Action.EDIT_UPDATE,
     Action.EDIT_REMARK,
+    Action.RUN_GROUP,
     hidden=True,
     summary="Delete a file attached to your update",
     example="delete-file 7",

@@ -21,6 +21,7 @@ from bot.commands.registry import Router
 from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.expecting import expect
 from bot.domain.files import MAX_ATTACHED_FILES, StoredFile, split_extension
+from bot.domain.groups.outputs import Translation
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action
@@ -35,6 +36,7 @@ from bot.groups.cards.updates import name_update
 from bot.groups.commands import reports
 from bot.groups.commands.announcement_corrections import render_correction_offer
 from bot.groups.commands.new_update import show_posted_update
+from bot.groups.commands.output_translations import attach_translation, require_missing_translation
 from bot.groups.commands.outputs import publish_output_button, require_version_for_file
 from bot.groups.commands.replies import require_reply_for_file
 from bot.groups.commands.update_changes import require_editable_update
@@ -54,7 +56,10 @@ RECENT_UPDATE_WINDOW = timedelta(days=1)
 def _find_subject(ctx: Context) -> tuple[str, str]:
     """Returns the key and the title of the subject. Refuses unless the sender may add a file to it now."""
     # The upload page's URL has "update-12" for the key "update:12".
-    kind, number = split_key(ctx.text("subject").replace("-", ":"))
+    key = ctx.text("subject").replace("-", ":")
+    kind, number = split_key(key)
+    if translation := Translation.parse(key):
+        return translation.key, require_missing_translation(ctx, translation)
     if kind == Key.UPDATE:
         ctx.tx.updates.lock(read_number(number))
         update = require_editable_update(ctx.with_values(update=number))
@@ -107,7 +112,9 @@ def add_file(ctx: Context) -> Reply:
     kind, number = split_key(subject)
     if kind == Key.UPDATE:
         return _add_to_update(ctx, expect(ctx.tx.updates.get(int(number))), title)
-    if kind in tuple(BackgroundSubject):
+    if translation := Translation.parse(subject):
+        attach_translation(ctx, translation)
+    elif kind in tuple(BackgroundSubject):
         attach_as_correction(ctx, subject, list_offered_ids(ctx))
     else:
         attach_offered_files(ctx, subject, max_files=MAX_ATTACHED_FILES if kind == Key.REMARK else 1)
@@ -127,7 +134,7 @@ def _add_to_update(ctx: Context, update: Update, title: str) -> Reply:
 
 def _require_correctable_subject(ctx: Context) -> str:
     """Returns the key of a paper or a report, and refuses unless the sender may change its files now."""
-    kind, number = split_key(ctx.text("subject"))
+    kind, number = split_key(ctx.text("subject").replace("-", ":"))
     report = ctx.tx.updates.get(read_number(number)) if kind == Key.UPDATE else None
     if report and report.is_report:  # any lead may correct it
         group = ctx.tx.groups.lock(report.group_id)
@@ -146,7 +153,7 @@ def _require_correctable_subject(ctx: Context) -> str:
     *backgrounds.BACKGROUND_ACTIONS,
     hidden=True,
     summary="Replace a file of a paper or a report with a corrected one",
-    example="replace-file item:4 8 7",
+    example="replace-file item-4 8 7",
     params=(
         Param("subject", Takes.WORD, "Add to"),
         Param("file", Takes.NUMBER, "File"),

@@ -12,7 +12,7 @@ from bot.domain.expecting import expect
 from bot.domain.files import StoredFile
 from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import Vote
-from bot.facts.endorsements import find_endorsement, find_subject_file
+from bot.facts.endorsements import find_endorsement, find_subject_file, map_translation_files
 from bot.facts.vote_files import find_voted_file, list_vote_files
 from bot.files.cards import format_file_name, render_file_links
 from bot.phrases import Localizer
@@ -23,7 +23,7 @@ from bot.views import Code, Element, Style, Text
 def render_version_file(
     tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str, *, is_public: bool = False
 ) -> list[Text]:
-    """Links to the version's file, or else to the attached files that were not kept.
+    """Links to the version's file, or else to the attached files that were not kept, and to its translations.
 
     `is_public` is for visitors, who only get the file of an endorsed version.
     """
@@ -32,12 +32,27 @@ def render_version_file(
     file = find_subject_file(tx, subject)
     if not is_public:
         files = [file] if file else tx.files.list_attached(str(subject))
-        return render_file_links(files, l10n, url)
+        return [*render_file_links(files, l10n, url), *_render_translations(tx, subject, l10n, url)]
     if file is None or not find_endorsement(tx, subject).is_endorsed:
         return []
     if file.is_kept:
         return render_file_links([file], l10n, url)
     return [render_file_removed_note(l10n)] if file.removed_at else []
+
+
+def _render_translations(
+    tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str
+) -> list[Text]:
+    files = map_translation_files(tx, expect(tx.outputs.get(int(subject.key))), subject.version)
+    return [
+        l10n.paragraph(*line.spans, f" · {name_translation(language, l10n)}")
+        for language, file in files.items()
+        for line in render_file_links([file], l10n, url)
+    ]
+
+
+def name_translation(language: str, l10n: Localizer) -> str:
+    return l10n.words("{language} translation", language=l10n.list_languages().get(language, language))
 
 
 def render_file_removed_note(l10n: Localizer) -> Text:
