@@ -1,4 +1,4 @@
-"""The search index of decisions, votes, outputs, updates, calls and minutes.
+"""The search index of decisions, votes, outputs, updates, replies, files, action items, calls and minutes.
 
 Each entry is a `Piece`, which is identified by its kind and its `number`, the id in its own table. The entry
 holds only the normalised words of the text. SQLite and PostgreSQL search them with their own full-text
@@ -38,6 +38,7 @@ from bot.domain.meetings.search import (
 from bot.ports.record import PageCursor
 from store.schema.archive import archive
 from store.schema.types import Id
+from store.schema.votes import remarks
 from store.statements.queries import build_upsert
 from store.statements.subject import Subject
 
@@ -46,7 +47,7 @@ _POSTGRES_MATCH = "to_tsvector('simple', archive.words) @@ to_tsquery('simple', 
 
 
 class Archive(Subject):
-    """Indexes the current text of opened votes, meetings' decisions, outputs, updates and published minutes.
+    """Indexes the current text of everything that members can find.
 
     Every change of such a text updates the archive in the same transaction.
     """
@@ -71,6 +72,11 @@ class Archive(Subject):
     def erase(self, kind: PieceKind, number: int) -> None:
         self._sql.execute(delete(archive).where(*_match_piece(kind, number)))
 
+    def erase_replies_of(self, member_id: int) -> None:
+        own_ids = select(remarks.c.id).where(remarks.c.member_id == member_id)
+        is_own_reply = archive.c.kind == PieceKind.REPLY.value, archive.c.number.in_(own_ids)
+        self._sql.execute(delete(archive).where(*is_own_reply))
+
     def erase_minutes(self, meeting_id: int | None = None) -> None:
         """Deletes the minutes of one meeting from the index, or those of all meetings by default."""
         kinds = (PieceKind.MINUTES.value, PieceKind.PUBLIC_MINUTES.value)
@@ -84,7 +90,7 @@ class Archive(Subject):
         """
         words = " ".join(split_for_index(content))
         # A call without a topic is indexed under the single word “call”.
-        has_text = archive.c.words != PieceKind.CALL.value
+        has_text = or_(archive.c.kind != PieceKind.CALL.value, archive.c.words != PieceKind.CALL.value)
         self._sql.execute(update(archive).where(*_match_piece(kind, number), has_text).values(words=words))
 
     def purge_replaced_words(self) -> None:
@@ -110,6 +116,13 @@ class Archive(Subject):
             query.order_by(*order, archive.c.at.desc(), archive.c.id.desc()).limit(limit).offset(skip)
         )
         return [Piece(PieceKind(row.kind), row.number) for row in rows]
+
+    def list_file_ids(self, terms: Collection[Term]) -> Sequence[int]:
+        """Returns the ids of the files whose names match, whoever may download them."""
+        query = select(archive.c.number).where(
+            archive.c.kind == PieceKind.FILE.value, self._match_words(terms)
+        )
+        return self._sql.execute(query).scalars().all()
 
     def list_votes(self, group_id: int, since: datetime, limit: int) -> Sequence[int]:
         """Returns the ids of a group's votes from `since` on, newest first."""
@@ -145,8 +158,12 @@ class Archive(Subject):
         # Omitted if all kinds are wanted, because SQLite would then use the index of kinds.
         if len(criteria.kinds) < len(PieceKind):
             yield archive.c.kind.in_([kind.value for kind in criteria.kinds])
+        is_file = archive.c.kind == PieceKind.FILE.value
+        if PieceKind.FILE in criteria.kinds:
+            yield or_(~is_file, archive.c.number.in_(criteria.file_ids)) if criteria.file_ids else ~is_file
         if criteria.groups:
-            yield archive.c.group_id.in_(criteria.groups)
+            is_in_group = archive.c.group_id.in_(criteria.groups)
+            yield or_(is_in_group, is_file) if criteria.file_ids else is_in_group
         if criteria.meeting_id is not None:
             yield archive.c.meeting_id == criteria.meeting_id
         if criteria.since is not None:

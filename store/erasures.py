@@ -132,6 +132,7 @@ class Erasures(Subject):
         _clear_rolls(self._sql, member_id, label)
         # Published minutes that refer to the member are marked as changed by an erasure.
         mark_erased_member(self._sql, member_id)
+        Archive(self._sql).erase_replies_of(member_id)
         # Any minutes may contain the name, so all of them are removed from the search index.
         Archive(self._sql).erase_minutes()
         Archive(self._sql).purge_replaced_words()

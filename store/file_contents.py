@@ -10,6 +10,8 @@ from datetime import timedelta
 from sqlalchemy import delete, exists, func, select, union_all, update
 
 from bot.domain.files import FileState, StoredFile
+from bot.domain.meetings.search import PieceKind, spell_out_file_name
+from store.archive import Archive
 from store.schema.files import file_chunks, file_downloads, file_reservations, files
 from store.statements.subject import Subject
 
@@ -114,5 +116,8 @@ class FileContents(Subject):
             "is_scaled_down": file.is_scaled_down,
         }
         self._sql.update(files, file.id, state=FileState.KEPT, **details, **picture)
+        Archive(self._sql).add_or_update(
+            PieceKind.FILE, file.id, spell_out_file_name(file.name), file.created_at
+        )
         for table in (file_reservations, file_downloads):
             self._sql.execute(delete(table).filter_by(file_id=file.id))

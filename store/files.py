@@ -14,7 +14,9 @@ from sqlalchemy import ColumnElement, case, cast, delete, exists, func, select, 
 
 from bot.domain.files import FileProblem, FileState, StoredFile
 from bot.domain.keys import Key
+from bot.domain.meetings.search import PieceKind, spell_out_file_name
 from bot.ports.viewers import COMMON
+from store.archive import Archive
 from store.drawings import Renderings
 from store.file_contents import FileContents
 from store.schema.files import attachments, file_downloads, file_reservations, files
@@ -162,6 +164,7 @@ class Files(Subject):
 
     def rename(self, file_id: int, name: str) -> None:
         self._sql.update(files, file_id, name=name)
+        Archive(self._sql).replace_words(PieceKind.FILE, file_id, spell_out_file_name(name))
 
     def refuse(self, file_id: int, problem: FileProblem) -> None:
         """Marks a file as not kept, with the reason, and deletes its content. Its name and its link stay."""
@@ -182,6 +185,7 @@ class Files(Subject):
     def _delete_content(self, file_id: int) -> None:
         for table in (file_downloads, file_reservations):
             self._sql.execute(delete(table).where(table.c.file_id == file_id))
+        Archive(self._sql).erase(PieceKind.FILE, file_id)
         FileContents(self._sql).delete_first_chunks(file_id)
 
 

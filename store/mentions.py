@@ -38,6 +38,7 @@ from store.elections import Elections
 from store.minutes import mark_erased_text
 from store.schema import metadata
 from store.schema.archive import archive
+from store.schema.files import files
 from store.schema.groups import calls, outputs, updates
 from store.schema.inventory import INVENTORY
 from store.schema.meetings import (
@@ -52,7 +53,7 @@ from store.schema.meetings import (
 )
 from store.schema.people import channel_members, conversations, identities, mailboxes, members
 from store.schema.record import events, quotes
-from store.schema.votes import rolls, votes
+from store.schema.votes import remarks, rolls, votes
 from store.statements.sql import Sql
 from store.vote_rules import replace_rule
 
@@ -66,6 +67,9 @@ _SEARCH_ENTRIES = {
     minutes: (PieceKind.DECISION, "{text}"),
     outputs: (PieceKind.OUTPUT, "{title}"),
     calls: (PieceKind.CALL, "call {topic}"),
+    remarks: (PieceKind.REPLY, "{text}"),
+    actions: (PieceKind.ACTION, "{text}"),
+    files: (PieceKind.FILE, "{name}"),
 }
 """For each table in the search index (`Archive`), the kind of its entries and a template for their text.
 

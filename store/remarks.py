@@ -10,8 +10,11 @@ from typing import Any
 
 from sqlalchemy import Select, func, select
 
+from bot.domain.meetings.search import PieceKind
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.remarks import ReasonBallot, Remark, RemarkKind, RemarkOrigin
+from store.archive import Archive
+from store.schema.groups import updates
 from store.schema.votes import remarks
 from store.statements.queries import insert_into, is_in_parameter, read_row
 from store.statements.subject import Subject, cached_read
@@ -47,7 +50,10 @@ class Remarks(Subject):
     ) -> Remark | None:
         """Adds a reply to an update. Returns None if its chat message is already stored."""
         values = self._build_row(RemarkKind.COMMENT, member_id, organisation_id, text)
-        return self._add({"update_id": update_id, **values}, place)
+        reply = self._add({"update_id": update_id, **values}, place)
+        if reply:
+            self.index_for_search(reply.id)
+        return reply
 
     def _add(self, values: dict[str, Any], place: RemarkOrigin | None) -> Remark | None:
         if place:
@@ -90,9 +96,11 @@ class Remarks(Subject):
         """Changes the text, and shows the remark again if it was withdrawn or hidden."""
         visible = {"withdrawn_at": None, "is_deleted": False, "hidden": ""}
         self._sql.update(remarks, remark_id, text=text, is_markdown=True, edited_at=self._sql.now, **visible)
+        self.index_for_search(remark_id)
 
     def withdraw(self, remark_id: int, *, is_deleted: bool = False) -> None:
         self._sql.update(remarks, remark_id, withdrawn_at=self._sql.now, is_deleted=is_deleted)
+        self.index_for_search(remark_id)
 
     def make_withdrawal_final(self, remark_id: int) -> None:
         """Keeps a remark withdrawn even if its deleted chat message is restored."""
@@ -101,9 +109,23 @@ class Remarks(Subject):
     def restore(self, remark_id: int) -> None:
         """Undoes the withdrawal of a remark. A hidden remark stays hidden."""
         self._sql.update(remarks, remark_id, withdrawn_at=None, is_deleted=False)
+        self.index_for_search(remark_id)
 
     def hide(self, remark_id: int, reason: str) -> None:
         self._sql.update(remarks, remark_id, hidden=reason)
+        self.index_for_search(remark_id)
+
+    def index_for_search(self, remark_id: int) -> None:
+        """Puts a reply into the search index, or takes it out if it or its update is withdrawn or hidden."""
+        reply = self.get(remark_id)
+        if reply is None or reply.update_id is None:
+            return
+        shown_update = select(updates.c.group_id).filter_by(id=reply.update_id, withdrawn_at=None)
+        group_id = self._sql.execute(shown_update).scalar()
+        if group_id is not None and reply.is_visible:
+            Archive(self._sql).add_or_update(PieceKind.REPLY, reply.id, reply.text, reply.at, group_id)
+        else:
+            Archive(self._sql).erase(PieceKind.REPLY, reply.id)
 
     @cached_read
     def of_vote(self, vote_id: int) -> Sequence[Remark]:

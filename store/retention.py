@@ -11,9 +11,11 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, Table, delete, exists, func, select, tuple_
 
 from bot.domain.expecting import expect
+from bot.domain.meetings.search import PieceKind
 from bot.domain.people.retention import PersonalDataKind, RetentionPeriods
 from bot.domain.tools.tokens import POSTING_WINDOW
 from store.requests import ANSWER_RETENTION
+from store.schema.archive import archive
 from store.schema.groups import absences, call_absences, report_drafts, update_drafts, update_versions
 from store.schema.inventory import INVENTORY
 from store.schema.meetings import minute_versions
@@ -97,6 +99,8 @@ def _list_expiry_conditions(
     yield enquiries, enquiries.c.at < message_cutoff
     yield timers, timers.c.fired_at < message_cutoff
     yield clicks, clicks.c.vote_id.in_(select(votes.c.id).where(votes.c.closed_at < message_cutoff))
+    reply_cutoff = cutoffs[expect(INVENTORY[remarks.name].data_kind)]
+    yield archive, (archive.c.kind == PieceKind.REPLY.value) & (archive.c.at < reply_cutoff)
     # Each of these tables has the retention period of its own kind of data.
     for time_column in (
         remarks.c.at,

@@ -30,6 +30,7 @@ from adapters.web.pages import (
     files,
     group,
     group_about,
+    group_documents,
     group_list,
     group_people,
     home,
@@ -70,7 +71,7 @@ PAGE_MODULES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
     language, meeting, messages, minutes, new_vote, organisation, own_data, participation, people, privacy,
     poll, profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk,
-    agenda_editor, group_about, group_people, add_file, spreadsheets, link_request,
+    agenda_editor, group_about, group_people, add_file, spreadsheets, link_request, group_documents,
 )  # fmt: skip
 """The modules that have a function `routes(site)`. The first route that matches a request gets it."""
 CACHE_FOR_EVER = "public, max-age=31536000, immutable"

@@ -36,6 +36,7 @@ from bot import views
 from bot.domain.files import MAX_ATTACHED_FILES, MAX_FILE_BYTES
 from bot.files.cards import format_file_size, upload_button
 from bot.groups.cards.replies import REPLY_COMMAND
+from bot.home.commands.documents import ADD_DOCUMENT_COMMAND
 from bot.home.commands.files import ADD_FILE_COMMAND
 from bot.phrases import Localizer
 from bot.votes.cards.ballot_forms import name_preview_button
@@ -51,7 +52,7 @@ LINKABLE_URL = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s
 
 FORM_WITH_FILES_PATH = "/files/add/form"
 """Where a form with files is sent. A proxy allows large requests only below `/files/add/`."""
-_COMMANDS_WITH_FILE_INPUT = ("update", "announce", REPLY_COMMAND)
+_COMMANDS_WITH_FILE_INPUT = ("update", "announce", REPLY_COMMAND, ADD_DOCUMENT_COMMAND)
 
 _BALLOT_COMMANDS = ("vote", "answer")
 """Commands whose buttons are the answers of a ballot, which all look alike."""

@@ -155,6 +155,22 @@ class StoredFile:
         return f"/pictures/{self.secret}"
 
 
+@dataclass(frozen=True, slots=True)
+class Attachment:
+    """A stored file in one of the places where it was posted."""
+
+    file: StoredFile
+    subject: str
+    at: datetime
+    is_pinned: bool
+    group_id: int | None
+    """The group of its update or vote. It is None for any other subject."""
+    update_id: int | None
+    """The update that it is attached to, or whose reply it is attached to."""
+    meeting_id: int | None
+    """The meeting of its agenda item."""
+
+
 def split_extension(name: str) -> tuple[str, str]:
     """Returns the name without its extension, and the extension in lower case, or "" if there is none."""
     stem, _, extension = name.rpartition(".")

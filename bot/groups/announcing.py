@@ -78,10 +78,17 @@ def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool 
             tx.deliveries.delete_untried(AnnouncementPosted.name, duplicate.id)
             _send_privately(tx, duplicate, is_urgent=True)
         return duplicate
+    update = add_announcement(ctx, group, text)
+    deliver_announcement(tx, update, is_urgent=is_urgent)
+    return update
+
+
+def add_announcement(ctx: Context, group: Group, text: str) -> Update:
+    """Stores an announcement with the request's files. Pages show it, but nobody gets a message."""
     # Every stored update needs an organisation, but a secretary may have none. Any will do, because an
     # announcement's organisation is never shown or counted.
-    organisation_id = ctx.member.organisation_id or tx.organisations.all_listed()[0].id
-    update = tx.updates.add(
+    organisation_id = ctx.member.organisation_id or ctx.tx.organisations.all_listed()[0].id
+    update = ctx.tx.updates.add(
         group.id,
         ctx.member.id,
         organisation_id,
@@ -90,12 +97,14 @@ def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool 
         is_announcement=True,
         via=ctx.token_name,
     )
-    key = Key.UPDATE.of(update.id)
-    attach_offered_files(ctx, key)
-    ctx.log("update-posted", key, group=group.slug)
-    show_in_channels(tx, key, group.id)
-    _send_privately(tx, update, is_urgent=is_urgent)
+    attach_offered_files(ctx, Key.UPDATE.of(update.id))
+    ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)
     return update
+
+
+def deliver_announcement(tx: Transaction, update: Update, *, is_urgent: bool) -> None:
+    show_in_channels(tx, Key.UPDATE.of(update.id), update.group_id)
+    _send_privately(tx, update, is_urgent=is_urgent)
 
 
 def _find_duplicate(ctx: Context, group: Group, text: str) -> Update | None:

@@ -19,7 +19,7 @@ def may_read_file(tx: Transaction, actor: Actor, file: StoredFile) -> bool:
     subjects = tx.files.list_subjects(file.id)
     if not subjects:
         return file.member_id == actor.member_id
-    return any(_may_read_subject(tx, actor, subject) for subject in subjects)
+    return any(may_read_subject(tx, actor, subject) for subject in subjects)
 
 
 def may_all_members_read(tx: Transaction, file: StoredFile) -> bool:
@@ -35,7 +35,7 @@ def is_posted(tx: Transaction, file: StoredFile) -> bool:
     return any(not is_withdrawn(tx, subject) for subject in tx.files.list_subjects(file.id))
 
 
-def _may_read_subject(tx: Transaction, actor: Actor, subject: str) -> bool:
+def may_read_subject(tx: Transaction, actor: Actor, subject: str) -> bool:
     draft = _find_draft(tx, subject)
     return _is_for_all_members(tx, subject) or (draft is not None and may_see_vote(tx, actor, draft))
 

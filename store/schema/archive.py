@@ -20,7 +20,7 @@ archive = table(
 
 - `kind` says what it is, such as "vote", and `number` is the id of that vote. For minutes it is the meeting's
   id.
-- `group_id` is 0 if it belongs to no group.
+- `group_id` is 0 if it belongs to no group, and for a file, which can belong to several.
 - `words` is its text, split into words for the index, without case and accents.
 """
 

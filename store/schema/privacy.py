@@ -99,7 +99,11 @@ def _is_hidden_piece(hidden: Hidden) -> ColumnElement[bool]:
         and_(archive.c.kind == PieceKind.UPDATE.value, is_report.correlate(archive)),
         and_(archive.c.kind == PieceKind.VOTE.value, is_readable_vote.correlate(archive)),
     )
-    return and_(_of_group(archive)(hidden), ~is_readable)
+    of_hidden_file = _of_parent(archive.c.number, _files, _is_hidden_file)
+    return or_(
+        and_(_of_group(archive)(hidden), ~is_readable),
+        and_(archive.c.kind == PieceKind.FILE.value, of_hidden_file(hidden)),
+    )
 
 
 def _is_hidden_background(hidden: Hidden) -> ColumnElement[bool]:

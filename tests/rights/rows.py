@@ -217,6 +217,15 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "done": {"own": Row((str(world.action),), frozenset({"person", "secretary"}))},
         "outputs": {"-": Row((), SEEING), "of a group": Row(("training",), SEEING)},
         "output": {g: Row((g, "Glossary", "https://example.org/g"), leads[g]) for g in GROUPS},
+        "add translation": {"-": Row((str(world.output), "French"), leads["training"])},
+        "documents": {"-": Row((), SEEING), "of a group": Row(("training",), SEEING)},
+        "add document": {
+            "in a group": Row(("training",), CONFIRMED),  # the membership decides
+            "for everybody": Row(("global-meeting",), frozenset({"secretary"})),
+        },
+        "pin file": {"-": Row((str(world.file),), leads["training"])},
+        "unpin file": {"-": Row((str(world.file),), leads["training"])},
+        "replace-file": {"-": Row((f"meeting:{world.meeting}", "1"), frozenset({"secretary"}))},
         "meetings": {"-": Row((), EVERYONE)},
         "note": {
             "see": Row((str(world.meeting),), SEEING),

@@ -1,14 +1,15 @@
 """The page “Decisions”, which searches the archive, and the pages of single decisions, outputs and calls.
 
 An entry in the archive is called a piece. It is a vote, a decision made in the room, an output (a group's
-document), an update, a call or a meeting's minutes. A kind and a number identify it, such as vote 12.
+document), an update, a reply, a file, an action item, a call or a meeting's minutes. A kind and a number
+identify it, such as vote 12.
 
 Readers who are not confirmed members only find public pieces, such as the outputs that a vote has endorsed.
 They also need access to the board, the page “Overview”, which the site's settings open to everybody, to those
 who are signed in, or to nobody.
 """
 
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable, Iterator
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 from urllib.parse import urlencode
@@ -26,18 +27,21 @@ from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.groups.outputs import Output
 from bot.domain.meetings.search import DECISION_KINDS, NO_GROUP, Piece, PieceKind, SearchCriteria
+from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.endorsements import find_version_file
 from bot.facts.usage import uses_outputs
+from bot.groups.cards.versions import add_translation_button, offer_withdrawal
 from bot.groups.output_files import offer_version_file
 from bot.home.cards import search
 from bot.home.cards.call_page import render_call_page
+from bot.home.cards.documents import name_list
 from bot.minutes.cards import minutes
 from bot.minutes.search import EDITION_BY_PIECE_KIND
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card
-from bot.votes.endorsements import build_endorsement_buttons
+from bot.views import Button, Card, Element
+from bot.votes.version_requests import render_endorsement_actions
 
 RESULTS_PER_PAGE = 10
 MAX_PAGES = 1000
@@ -48,6 +52,9 @@ _KIND_LABELS = {
     PieceKind.DECISION: gettext_noop("Decisions made in the room"),
     PieceKind.OUTPUT: gettext_noop("Outputs"),
     PieceKind.UPDATE: gettext_noop("Updates"),
+    PieceKind.REPLY: gettext_noop("Replies"),
+    PieceKind.FILE: gettext_noop("Files"),
+    PieceKind.ACTION: gettext_noop("Action items"),
     PieceKind.CALL: gettext_noop("Calls"),
     PieceKind.MINUTES: gettext_noop("Minutes"),
 }
@@ -125,12 +132,17 @@ def routes(site: Site) -> list[Route]:
 def _build_page(tx: Transaction, query: Query, visit: Visit, site: Site) -> Content:
     l10n = visit.l10n
     criteria = _build_criteria(tx, query, visit, site)
+    documents = None
+    if visit.is_confirmed:
+        criteria, documents = search.admit_files(tx, criteria, visit.find_asker(tx))
     pieces = tx.archive.find(criteria, RESULTS_PER_PAGE, (query.page - 1) * RESULTS_PER_PAGE)
     total = tx.archive.count(criteria)
     has_more = total > query.page * RESULTS_PER_PAGE and query.page < MAX_PAGES
     # With this, a result shows only the endorsed versions of an output.
     only_endorsed = bool(query.endorsed) or not visit.is_confirmed
-    hits = search.list_hits(tx, pieces, l10n, RELATIVE_BASE_URL, criteria.terms, only_endorsed=only_endorsed)
+    hits = search.list_hits(
+        tx, pieces, l10n, RELATIVE_BASE_URL, criteria.terms, only_endorsed=only_endorsed, documents=documents
+    )
     return {
         "query": query,
         "number": total,
@@ -145,6 +157,8 @@ def _build_page(tx: Transaction, query: Query, visit: Visit, site: Site) -> Cont
         "times": _list_periods(tx, l10n),
         # Links to the minutes appear only before the reader has searched for anything.
         "records": minutes.link_published_minutes(tx, l10n, RELATIVE_BASE_URL) if query == Query() else (),
+        "plenary_slug": tx.groups.plenary.slug,
+        "documents_title": name_list(tx, tx.groups.plenary, l10n),
         "older": query.link_to(query.page + 1) if has_more else "",
         # The same search without its filters.
         "wider": Query(q=query.q).link_to(page=1),
@@ -268,9 +282,7 @@ def _render_piece(tx: Transaction, piece: Piece, visit: Visit, *, can_see_board:
     output = tx.outputs.get(piece.number) if piece.kind is PieceKind.OUTPUT and visit.is_confirmed else None
     if card is None or output is None:
         return card
-    if buttons := _build_output_buttons(tx, output, visit):
-        return replace(card, body=(*card.body, Actions(buttons)))
-    return card
+    return visit.l10n.card(card.title, *card.body, *_render_output_actions(tx, output, visit))
 
 
 def _render_call(tx: Transaction, number: int, visit: Visit) -> Card | None:
@@ -280,15 +292,19 @@ def _render_call(tx: Transaction, number: int, visit: Visit) -> Card | None:
     return render_call_page(tx, call, visit.member, visit.find_asker(tx), visit.l10n, RELATIVE_BASE_URL)
 
 
-def _build_output_buttons(tx: Transaction, output: Output, visit: Visit) -> tuple[Button, ...]:
-    """Returns the buttons for the latest version: to add or remove its file, and to ask for endorsement."""
+def _render_output_actions(tx: Transaction, output: Output, visit: Visit) -> Iterator[Element | Button]:
+    """Yields what the reader can do with the latest version, such as adding a file or having it endorsed."""
     l10n = visit.l10n
     reader = visit.find_asker(tx)
-    add_buttons = offer_version_file(tx, reader, output, l10n) if visit.stores_files else ()
-    endorsement_buttons = build_endorsement_buttons(tx, reader, EndorsementSubject.of_output(output), l10n)
-    latest_file = find_version_file(tx, output.id, output.latest.number) if visit.can_administer else None
-    remove_buttons = [l10n.button("Remove a file", "remove file", str(latest_file.id))] if latest_file else []
-    return (*add_buttons, *endorsement_buttons, *remove_buttons)
+    subject = EndorsementSubject.of_output(output)
+    if visit.stores_files:
+        yield from offer_version_file(tx, reader, output, l10n)
+    yield from render_endorsement_actions(tx, reader, subject, l10n)
+    if visit.stores_files and is_allowed(reader, Action.RUN_GROUP, Target(group_id=output.group_id)):
+        yield add_translation_button(subject, l10n)
+    yield from offer_withdrawal(tx, reader, output, subject.version, l10n)
+    if visit.can_administer and (file := find_version_file(tx, output.id, subject.version)):
+        yield l10n.button("Remove a file", "remove file", str(file.id))
 
 
 def build_result_rows(hits: Iterable[search.Hit], visit: Visit) -> list[ResultRow]:

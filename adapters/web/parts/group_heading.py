@@ -1,4 +1,4 @@
-"""The heading that the three tabs of a group's page share."""
+"""The heading that the tabs of a group's page share."""
 
 from adapters.web.visits import Content, Visit
 from bot.domain.groups.groups import ACTIVE_STATES, Group, Role, can_be_joined

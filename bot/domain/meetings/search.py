@@ -1,7 +1,7 @@
 """Full-text search: splitting text for the index, parsing queries and cutting excerpts.
 
-The index is `tx.archive`. Each entry in it is a piece: a vote, decision, output, update or call, or a
-meeting's minutes. A search ignores case and accents.
+The index is `tx.archive`. Each entry in it is a piece: a vote, decision, output, update, reply, call or
+action item, the name of a file, or a meeting's minutes. A search ignores case and accents.
 """
 
 import re
@@ -23,6 +23,9 @@ NO_GROUP = 0
 """The group id in the index for a piece that belongs to no group."""
 
 _WORD = re.compile(r"[^\W_]+")
+_WORD_JOINT = re.compile(
+    r"(?<=[a-zß-ÿ])(?=[A-ZÀ-Þ])|(?<=[A-Z])(?=[A-Z][a-z])|(?<=\d)(?=[^\W\d])|(?<=[^\W\d])(?=\d)"
+)
 _QUOTED_OR_PLAIN = re.compile('["“”„«»]([^"“”„«»]+)["“”„«»]|([^"“”„«»]+)')
 """Matches either a passage in quotation marks (group 1) or the text outside them (group 2)."""
 _ASCII_SPELLINGS = str.maketrans({"œ": "oe", "æ": "ae", "ø": "o", "ł": "l", "đ": "d", "ı": "i"})
@@ -35,6 +38,11 @@ class PieceKind(StrEnum):
     """A decision that a meeting took without a vote."""
     OUTPUT = "output"
     UPDATE = "update"
+    REPLY = "reply"
+    FILE = "file"
+    """The name of a stored file. A search finds it only if `SearchCriteria.file_ids` includes it."""
+    ACTION = "action"
+    """An action item."""
     CALL = "call"
     MINUTES = "note"
     """Published minutes as members see them. The piece's number is the meeting's id."""
@@ -85,6 +93,8 @@ class SearchCriteria:
     until: datetime | None = None
     allowed_numbers: Mapping[PieceKind, Collection[int]] | None = None
     """For each kind of piece, the only `Piece.number` values that may be found. None means no restriction."""
+    file_ids: Collection[int] = ()
+    """The only files that may be found. A file can be in several groups, so `groups` does not apply to it."""
     puts_decisions_first: bool = False
     """Whether decisions come first even if there are no terms."""
 
@@ -97,6 +107,12 @@ def fold_letters(text: str) -> str:
 def split_for_index(text: str) -> list[str]:
     """Returns a text's words as the index has them. Both stored texts and queries are split this way."""
     return [word[:MAX_INDEXED_WORD_LENGTH] for word in _WORD.findall(fold_letters(text))]
+
+
+def spell_out_file_name(name: str) -> str:
+    """Returns the text to index for a name such as “StorageStandard2027.pdf”, which has three words."""
+    spaced = _WORD_JOINT.sub(" ", name)
+    return name if spaced == name else f"{name} {spaced}"
 
 
 def parse_terms(text: str, stop_words: Collection[str] = ()) -> tuple[Term, ...]:

@@ -123,13 +123,17 @@ def _choose_audience(ctx: Context) -> Group:
         default_group = next(iter(allowed_groups), ctx.tx.groups.plenary)
     named_group, _ = _split_audience(ctx)
     group = named_group or default_group
+    require_can_announce(ctx, group)
+    return group
+
+
+def require_can_announce(ctx: Context, group: Group) -> None:
     authorise_announcing(ctx, group)
     if group.state in FINAL_GROUP_STATES:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
     # In a new community, the sender may have no organisation and none may be listed yet.
     if not (ctx.member.organisation_id or ctx.tx.organisations.all_listed()):
         raise Refusal("{group} has no members yet.", group=group)
-    return group
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -162,12 +166,12 @@ def announce(ctx: Context) -> Reply:
     group = _choose_audience(ctx)
     _, text = _split_audience(ctx)
     if not ctx.agrees_to_recipients:  # a person agrees by confirming the preview; an API token always does
-        _confirm_announcement(ctx, group, text)
+        confirm_announcement(ctx, group, text)
     is_urgent = ctx.has_chosen_variant  # the preview's second button, *Send to everyone now*
     return show_posted_update(ctx, post_announcement(ctx, group, text, is_urgent=is_urgent))
 
 
-def _confirm_announcement(ctx: Context, group: Group, text: str) -> None:
+def confirm_announcement(ctx: Context, group: Group, text: str) -> None:
     """Shows the text and who would get it when, and asks the sender to confirm."""
     l10n = ctx.l10n
     reach = find_announcement_reach(ctx, group)

@@ -98,6 +98,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
 def _full_view_buttons(ctx: Context, group: Group) -> Iterator[Button | None]:
     if group.kind is GroupKind.WORKING and uses_mandates(ctx.tx):
         yield ctx.button("View mandate", "mandate", group.slug)
+    yield ctx.button("Documents", "documents", group.slug)
     yield ctx.button("Outputs", "outputs", group.slug)
     if ctx.may_run_group(group.id) and group.state in ACTIVE_STATES:
         yield ctx.button("Request updates", "ask for news", group.slug, form=True)

@@ -74,6 +74,7 @@ _WRITE = Offer(gettext_noop("Write an update"), "update")
 _REPORT = Offer(gettext_noop("Report from {group}"), "report", "{group}")
 _PROXIES = Offer(gettext_noop("Proxies"), "proxies")
 _CALLS = Offer(gettext_noop("See calls"), "calls")
+_DOCUMENTS = Offer(gettext_noop("Documents"), "documents")
 _OUTPUTS = Offer(gettext_noop("Outputs"), "outputs")
 _BRIEFING = Offer(gettext_noop("Read the briefing"), "briefing")
 _MINUTES = Offer(gettext_noop("Read the minutes"), "note")
@@ -203,7 +204,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(gettext_noop("Participation"), "standing", "{group}"),
         Offer(gettext_noop("Participation"), "standing"),
     ),
-    "outputs": (_OUTPUTS,),
+    "outputs": (_OUTPUTS, *_as_companions(_DOCUMENTS)),
     "output": (Offer(gettext_noop("Publish an output"), "output"), *_as_companions(_OUTPUTS)),
     "endorse": (
         Offer(gettext_noop("Outputs: {group}"), "outputs", "{group}"),
@@ -215,6 +216,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "links": (
         Offer(gettext_noop("Links: {group}"), "links", "{group}"),
         Offer(gettext_noop("Group links"), "links"),
+        *_as_companions(_DOCUMENTS),
     ),
     # updates, reports and calls
     "news": (POST_UPDATE_OFFER, _WRITE),

@@ -8,14 +8,16 @@ approved that version. A *decision* (an `Entry` of the minutes) is one that a me
 Minutes are indexed twice: in the edition for members, and in the public one.
 """
 
-from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
 from datetime import datetime
 
+from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.groups.calls import Call
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
+from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.search import (
     EXCERPT_LENGTH,
@@ -27,21 +29,26 @@ from bot.domain.meetings.search import (
     matches_name,
     parse_terms,
 )
+from bot.domain.policy import Actor
 from bot.domain.profiles import Kind
 from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.domain.votes.endorsements import EndorsementSubject
+from bot.domain.votes.remarks import Remark
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.calls import is_for_everybody
 from bot.facts.endorsements import filter_endorsed_versions, find_endorsement, is_endorsing
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls, updates
+from bot.groups.cards.replies import name_reply
+from bot.home.cards.documents import name_owner
+from bot.home.documents import Document, list_documents
 from bot.meetings.cards import decisions
 from bot.minutes.cards.decisions import describe_show_of_hands, label_with_outcome
 from bot.minutes.cards.minutes import format_minutes_number, name_minutes
 from bot.minutes.search import EDITION_BY_PIECE_KIND, format_searchable_minutes
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
-from bot.views import Card, Spans, Strong, join_sentences, plain
+from bot.views import Card, Link, Spans, Strong, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, questions
 from bot.votes.cards.questions import name_vote
 from bot.votes.cards.results import describe_outcome
@@ -63,12 +70,14 @@ class Hit:
     """Its state and how binding it is, such as a vote's outcome or an endorsement. It may be empty."""
     is_final: bool = True
     """False only for a vote whose result has not been certified."""
+    parent_path: str = ""
+    """The path of the page that shows it, if it has none of its own."""
 
     @property
     def path(self) -> str:
         """The URL path of its web page. Both editions of the minutes have the same one."""
         kind = PieceKind.MINUTES if self.piece.kind in EDITION_BY_PIECE_KIND else self.piece.kind
-        return f"/{kind}s/{self.piece.number}"
+        return self.parent_path or f"/{kind}s/{self.piece.number}"
 
 
 def parse_search_query(tx: Transaction, text: str, localizers: Localizers) -> SearchCriteria:
@@ -87,6 +96,18 @@ def parse_search_query(tx: Transaction, text: str, localizers: Localizers) -> Se
     return SearchCriteria(terms, group_ids)
 
 
+def admit_files(
+    tx: Transaction, criteria: SearchCriteria, reader: Actor
+) -> tuple[SearchCriteria, dict[int, Document]]:
+    """Lets the criteria find the files that the reader may download. It also returns them, by their ids."""
+    if PieceKind.FILE not in criteria.kinds:
+        return criteria, {}
+    matching_ids = tx.archive.list_file_ids(criteria.terms) if criteria.terms else None
+    documents = list_documents(tx, reader, file_ids=matching_ids) if matching_ids != [] else []
+    by_id = {d.file.id: d for d in documents if not criteria.groups or d.group_id in criteria.groups}
+    return replace(criteria, file_ids=tuple(by_id)), by_id
+
+
 def list_hits(
     tx: Transaction,
     pieces: Iterable[Piece],
@@ -95,11 +116,13 @@ def list_hits(
     terms: Collection[Term] = (),
     *,
     only_endorsed: bool = False,
+    documents: Mapping[int, Document] | None = None,
 ) -> Iterator[Hit]:
     """Yields a hit for each piece, except those that do not exist or were withdrawn.
 
     Questions and titles are complete, and other texts are shortened. `terms` are highlighted. With
-    `only_endorsed`, an output only has its endorsed versions, and is skipped if there are none.
+    `only_endorsed`, an output only has its endorsed versions, and is skipped if there are none. `documents`
+    are those of `admit_files`.
     """
     for piece in pieces:
         match piece.kind:
@@ -111,6 +134,12 @@ def list_hits(
                 yield _build_output_hit(tx, piece, output, l10n, url, terms)
             case PieceKind.UPDATE if (update := tx.updates.get(piece.number)) and not update.withdrawn_at:
                 yield _build_update_hit(tx, piece, update, l10n, terms)
+            case PieceKind.REPLY if reply := tx.remarks.get(piece.number):
+                yield _build_reply_hit(tx, piece, reply, l10n, terms)
+            case PieceKind.FILE if documents:
+                yield _build_file_hit(tx, documents[piece.number], l10n, url, terms)
+            case PieceKind.ACTION if action := tx.actions.get(piece.number):
+                yield _build_action_hit(tx, piece, action, l10n, terms)
             case PieceKind.CALL if call := tx.calls.get(piece.number):
                 yield _build_call_hit(tx, piece, call, l10n, terms)
             case PieceKind.MINUTES | PieceKind.PUBLIC_MINUTES:
@@ -139,7 +168,9 @@ def render_piece(
 
 def _read_output(tx: Transaction, piece: Piece, *, only_endorsed: bool) -> Output | None:
     output = tx.outputs.get(piece.number)
-    return filter_endorsed_versions(tx, output) if output and only_endorsed else output
+    if output is None or not output.versions:
+        return None
+    return filter_endorsed_versions(tx, output) if only_endorsed else output
 
 
 def _highlight_matches(text: str, terms: Collection[Term], max_length: int = MAX_TEXT_LENGTH) -> Spans:
@@ -218,6 +249,51 @@ def _build_update_hit(
     text = f"{l10n.prose(update.markdown).words} {update.request}"
     excerpt = _highlight_matches(text, terms, EXCERPT_LENGTH)
     return Hit(piece, name, group_name, update.posted_at, excerpt, status=())
+
+
+def _build_reply_hit(
+    tx: Transaction, piece: Piece, reply: Remark, l10n: Localizer, terms: Collection[Term]
+) -> Hit:
+    update = expect(tx.updates.get(expect(reply.update_id)))
+    group_name = tx.groups.get(update.group_id).name_in(l10n.language)
+    excerpt = _highlight_matches(l10n.prose(reply.markdown).words, terms, EXCERPT_LENGTH)
+    path = f"/updates/{update.id}"
+    return Hit(piece, name_reply(tx, reply, l10n), group_name, reply.at, excerpt, status=(), parent_path=path)
+
+
+def _build_file_hit(
+    tx: Transaction, document: Document, l10n: Localizer, url: str, terms: Collection[Term]
+) -> Hit:
+    file = document.file
+    return Hit(
+        Piece(PieceKind.FILE, file.id),
+        l10n.words("File from {person}", person=tx.people.member(file.member_id).name),
+        name_owner(tx, tx.groups.get(document.group_id), l10n),
+        document.at,
+        _highlight_matches(file.name, terms),
+        status=(Link(l10n.words("View discussion"), f"{url}{document.discussion_path}"),),
+    )
+
+
+def _build_action_hit(
+    tx: Transaction, piece: Piece, action: ActionPoint, l10n: Localizer, terms: Collection[Term]
+) -> Hit:
+    group = tx.groups.get(action.group_id) if action.group_id else tx.groups.plenary
+    source_name = name_owner(tx, group, l10n)
+    path = f"/groups/{group.slug}" if group.kind is GroupKind.WORKING else "/chat"
+    if action.call_id:
+        path = f"/calls/{action.call_id}"
+    elif action.meeting_id and not action.group_id:
+        source_name = l10n.title(read_meeting(tx, action.meeting_id))
+        path = f"/meetings/{action.meeting_id}"
+    owner = tx.people.member(action.member_id).name
+    if action.done_at:
+        status = l10n.say("Assigned to {person}, and done.", person=owner)
+    else:
+        status = l10n.say("Assigned to {person}, due {at}.", person=owner, at=action.due_at)
+    name = l10n.words("Action item {number}", number=action.id)
+    excerpt = _highlight_matches(action.text, terms, EXCERPT_LENGTH)
+    return Hit(piece, name, source_name, action.given_at, excerpt, status, parent_path=path)
 
 
 def _build_minutes_hit(tx: Transaction, piece: Piece, l10n: Localizer, terms: Collection[Term]) -> Hit:

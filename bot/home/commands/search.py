@@ -1,4 +1,4 @@
-"""The command `find`: a keyword search in decisions, votes, outputs, updates, calls and published minutes.
+"""The command `find`: a keyword search in everything that members post and decide, and in the names of files.
 
 `tx.archive` does the searching. Its queries consist of terms, each of which is a word or a quoted phrase.
 """
@@ -8,10 +8,10 @@ from urllib.parse import urlencode
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
-from bot.domain.meetings.search import SearchCriteria
+from bot.domain.meetings.search import SearchCriteria, Term
 from bot.domain.policy import Action
 from bot.domain.titled_links import replace_links_with_titles
-from bot.home.cards.search import Hit, list_hits, parse_search_query
+from bot.home.cards.search import Hit, admit_files, list_hits, parse_search_query
 from bot.requests import Reply
 from bot.views import Element, Link, Style, plain
 
@@ -42,11 +42,11 @@ def search_archive(ctx: Context) -> Reply:
     typed_text = replace_links_with_titles(ctx.request.args.source)
     query_text = typed_text or ctx.text("text")
     short_text = ctx.l10n.excerpt(ctx.text("text"), MAX_QUERY_LENGTH_IN_TITLE)
-    query = parse_search_query(ctx.tx, query_text, ctx.localizers)
+    query, documents = admit_files(ctx.tx, parse_search_query(ctx.tx, query_text, ctx.localizers), ctx.actor)
     count = ctx.tx.archive.count(query)
     shorter_query = None if count else _find_shorter_query(ctx, query)
     if shorter_query:
-        query = shorter_query
+        query, documents = admit_files(ctx.tx, shorter_query, ctx.actor)
         count = ctx.tx.archive.count(query)
         query_text = " ".join(word for term in query.terms for word in term.words)
         short_text = ctx.l10n.excerpt(query_text, MAX_QUERY_LENGTH_IN_TITLE)
@@ -57,7 +57,7 @@ def search_archive(ctx: Context) -> Reply:
             ctx.button("Decisions", "decisions"),
         )
     matches = ctx.tx.archive.find(query, MAX_RESULTS_SHOWN)
-    hits = list_hits(ctx.tx, matches, ctx.l10n, ctx.url, query.terms)
+    hits = list_hits(ctx.tx, matches, ctx.l10n, ctx.url, query.terms, documents=documents)
     lines = [line for hit in hits for line in _render_hit(ctx, hit)]
     page_link = Link(
         ctx.l10n.words("See all on one page"),
@@ -78,13 +78,18 @@ def _find_shorter_query(ctx: Context, query: SearchCriteria) -> SearchCriteria |
     # A query with a quoted phrase, for which `is_prefix` is False, is never shortened.
     if len(query.terms) < 2 or not all(term.is_prefix for term in query.terms):
         return None
-    terms = tuple(term for term in query.terms if ctx.tx.archive.find(SearchCriteria((term,)), limit=1))
+    terms = tuple(term for term in query.terms if _finds_anything(ctx, (term,)))
     min_term_count = min(2, len(query.terms) / 2)
     while len(terms) >= min_term_count:
-        if ctx.tx.archive.find(SearchCriteria(terms), limit=1):
+        if _finds_anything(ctx, terms):
             return SearchCriteria(terms)
         terms = terms[1:]
     return None
+
+
+def _finds_anything(ctx: Context, terms: tuple[Term, ...]) -> bool:
+    criteria, _ = admit_files(ctx.tx, SearchCriteria(terms), ctx.actor)
+    return bool(ctx.tx.archive.find(criteria, limit=1))
 
 
 def _render_hit(ctx: Context, hit: Hit) -> tuple[Element, ...]:

@@ -34,6 +34,7 @@ _LINK_LABELS = {
     "meetings/*/briefing": gettext_noop("Open the briefing"),
     "notes/*": gettext_noop("Open the minutes"),
     "decisions": gettext_noop("Open the list of decisions"),
+    "groups/*/documents": gettext_noop("Open the documents"),
     "files/add/*": gettext_noop("Add a file"),
     "files/*": gettext_noop("Open the file"),
     "*.ics": gettext_noop("Add to calendar"),

@@ -1,0 +1,253 @@
+"""Commands to list a group's documents, to add one, and to pin one."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import islice
+
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
+from bot.commands.params import GROUP_PARAM
+from bot.commands.registry import Router
+from bot.domain.community import GroupKind
+from bot.domain.groups.groups import Group
+from bot.domain.groups.updates import UpdateContent
+from bot.domain.policy import Action, Target
+from bot.domain.refusal import NotAllowed, Refusal, phrase
+from bot.domain.spelling import fold_text
+from bot.domain.text_limits import check_text
+from bot.facts.privacy import is_hidden, refuse_outsider
+from bot.files.attaching import list_offered_files, list_offered_ids
+from bot.files.cards import describe_unsaved_files
+from bot.groups import publishing
+from bot.groups.announcing import add_announcement, deliver_announcement
+from bot.groups.cards.privacy import render_outsider_note
+from bot.groups.commands.announcing import confirm_announcement, require_can_announce
+from bot.groups.commands.new_update import show_posted_update
+from bot.groups.destinations import find_usual_group, list_sender_groups, require_postable_group
+from bot.home.cards import documents as cards
+from bot.home.documents import Document, list_documents
+from bot.requests import Reply
+from bot.views import Button, Style
+
+router = Router()
+
+ADD_DOCUMENT_COMMAND = "add document"
+PIN_COMMAND = "pin file"
+UNPIN_COMMAND = "unpin file"
+MAX_LINES_IN_CHAT = 6
+MAX_OTHER_LISTS = 3
+"""How many of the sender's other lists get a button."""
+MAX_FILES_IN_MENU = 50
+
+
+@router.command(
+    "documents",
+    Action.SEE,
+    effect=Effect.READS,
+    summary="See the files and outputs of a group or of the community",
+    example="documents {group}",
+    params=(replace(GROUP_PARAM, optional=True, takes_everybody=True),),
+    admits_outsiders=True,
+)
+def show_documents(ctx: Context) -> Reply:
+    """Without a group it shows the sender's usual one, or else the community's list."""
+    tx = ctx.tx
+    l10n = ctx.l10n
+    group = ctx.optional_group() or find_usual_group(ctx) or tx.groups.plenary
+    entries = cards.list_entries(tx, ctx.actor, group, l10n)
+    shown = entries[:MAX_LINES_IN_CHAT]
+    all_label = l10n.count_words("All {count} document", "All {count} documents", len(entries))
+    can_add = ctx.stores_files and group in _list_groups_for_adding(ctx)
+    can_pin = ctx.may_run_group(group.id) and any(
+        isinstance(entry, Document) and not entry.is_pinned for entry in entries
+    )
+    return ctx.show(
+        cards.name_list(tx, group, l10n),
+        *(cards.render_entry(tx, entry, l10n, ctx.url, ctx.member.zone) for entry in shown),
+        None if entries or is_hidden(tx, group) else l10n.text("There are no documents yet."),
+        render_outsider_note(tx, group, l10n) if is_hidden(tx, group) else None,
+        cards.page_button(all_label, group) if len(entries) > len(shown) else None,
+        cards.page_button(l10n.words("Add a document"), group) if can_add else None,
+        ctx.button("Pin a file", PIN_COMMAND, form=True) if can_pin else None,
+        *(() if ctx.optional_group() else _offer_other_lists(ctx, group)),
+    )
+
+
+def _offer_other_lists(ctx: Context, shown_group: Group) -> Iterator[Button]:
+    """Yields a button for each other list that is not empty: the community's, and the sender's groups'."""
+    groups = (group for group in (ctx.tx.groups.plenary, *list_sender_groups(ctx)) if group != shown_group)
+    filled = (group for group in groups if cards.list_entries(ctx.tx, ctx.actor, group, ctx.l10n))
+    for group in islice(filled, MAX_OTHER_LISTS):
+        yield Button(cards.name_owner(ctx.tx, group, ctx.l10n), "documents", (group.slug,))
+
+
+def _list_groups_for_adding(ctx: Context) -> list[Group]:
+    plenary = ctx.tx.groups.plenary
+    return [*([plenary] if ctx.may_run_group(plenary.id) else []), *list_sender_groups(ctx)]
+
+
+def _list_group_options(ctx: Context) -> list[tuple[str, str]]:
+    return [(group.slug, cards.name_owner(ctx.tx, group, ctx.l10n)) for group in _list_groups_for_adding(ctx)]
+
+
+def _require_can_add(ctx: Context) -> None:
+    group = ctx.group()
+    if group.kind is not GroupKind.PLENARY:
+        ctx.authorise(Action.TAKE_PART)
+        require_postable_group(ctx, group)
+    elif ctx.may_run_group(group.id):
+        require_can_announce(ctx, group)
+    else:
+        raise NotAllowed("Only the secretariat can add to the community’s documents.")
+
+
+@router.command(
+    ADD_DOCUMENT_COMMAND,
+    Action.TAKE_PART,
+    Action.RUN_GROUP,
+    summary="Add a file to the documents of a group or of the community",
+    example="add document {group}",
+    params=(
+        replace(GROUP_PARAM, options=_list_group_options, takes_everybody=True),
+        Param(
+            "notify",
+            Takes.FLAG,
+            "Notify all members",
+            optional=True,
+            keyword="notify",
+            is_common_word=True,
+            typed_only=True,
+        ),
+        Param("text", Takes.TEXT, "Description", optional=True, is_rich_text=True),
+    ),
+    title="Add a document",
+    submit="Add document",
+    never_asks=True,
+    requires=_require_can_add,
+    takes_files=True,
+)
+def add_document(ctx: Context) -> Reply:
+    """Posts an update with the request's files. For the community it posts an announcement."""
+    group = ctx.group()
+    l10n = ctx.l10n
+    if not ctx.stores_files:
+        raise Refusal(
+            "File storage is turned off for this community.",
+            remedy="To share a file, include a link to it in your text.",
+        )
+    files = list_offered_files(ctx)
+    if not files:
+        upload = replace(cards.page_button(l10n.words("Add a document"), group), style=Style.PRIMARY)
+        return ctx.show(l10n.words("Now upload your file"), upload)
+    if all(file.problem for file in files):
+        title = l10n.words("No file was added")
+        return Reply(l10n.card(title, l10n.paragraph(*describe_unsaved_files(files, l10n))), refused=True)
+    # The text does not name the files, because a file's name is erased when it is removed.
+    text = check_text(ctx.text("text") or l10n.count_words("New document", "New documents", len(files)))
+    notifies = bool(ctx.text("notify"))
+    documents_button = ctx.button("Documents", "documents", group.slug)
+    if group.kind is not GroupKind.PLENARY:
+        content = UpdateContent(text, file_ids=list_offered_ids(ctx))
+        update = publishing.post_update(ctx, group, content, publishing.find_origin(ctx))
+        return show_posted_update(ctx, update, documents_button)
+    if notifies:
+        confirm_announcement(ctx, group, text)
+    announcement = add_announcement(ctx, group, text)
+    if notifies:
+        deliver_announcement(ctx.tx, announcement, is_urgent=ctx.has_chosen_variant)
+        return show_posted_update(ctx, announcement, documents_button)
+    return ctx.show(
+        l10n.words("Added to the community’s documents"),
+        ctx.muted("No one has been notified."),
+        documents_button,
+    )
+
+
+def _list_pin_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the latest files that the command would change, in the groups that the sender runs."""
+    is_pinned = ctx.command.name == UNPIN_COMMAND
+    documents = (
+        document
+        for document in list_documents(ctx.tx, ctx.actor)
+        if document.is_pinned == is_pinned and ctx.may_run_group(document.group_id)
+    )
+    labels = {
+        str(document.file.id): _label_document(ctx, document)
+        for document in islice(documents, MAX_FILES_IN_MENU)
+    }
+    return list(labels.items())
+
+
+def _label_document(ctx: Context, document: Document) -> str:
+    owner = cards.name_owner(ctx.tx, ctx.tx.groups.get(document.group_id), ctx.l10n)
+    return f"{document.file.name} · {owner}"
+
+
+def _require_document(ctx: Context) -> list[Document]:
+    """Returns the named file as a document of each group that has it, and that the sender runs."""
+    word = ctx.text("file")
+    group = ctx.optional_group()
+    group_id = group.id if group else None
+    if word.isdecimal():
+        documents = list_documents(ctx.tx, ctx.actor, group_id, [ctx.number("file")])
+    else:
+        all_documents = list_documents(ctx.tx, ctx.actor, group_id)
+        documents = [
+            document for document in all_documents if fold_text(document.file.name) == fold_text(word)
+        ]
+    if not documents:
+        raise Refusal("File {word} was not found.", word=word).offer("Documents", "documents")
+    own_documents = [document for document in documents if ctx.may_run_group(document.group_id)] or documents[
+        :1
+    ]
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=own_documents[0].group_id))
+    refuse_outsider(ctx.tx, ctx.tx.groups.get(own_documents[0].group_id))
+    if len({document.file.id for document in own_documents}) > 1:
+        refusal = Refusal("Several files are called {name}.", name=word)
+        for document in own_documents[:MAX_LINES_IN_CHAT]:
+            label = phrase("File {number}", number=document.file.id)
+            refusal.offer(label, ctx.command.name, str(document.file.id))
+        raise refusal
+    return own_documents
+
+
+_PIN_PARAMS = (
+    Param("file", Takes.LINE, "File", options=_list_pin_options, key=True, comes_from="documents"),
+    replace(
+        GROUP_PARAM, optional=True, keyword="in", is_preposition=True, typed_only=True, takes_everybody=True
+    ),
+)
+
+
+@router.command(
+    PIN_COMMAND,
+    Action.RUN_GROUP,
+    summary="Show a file at the top of your group’s documents",
+    example="pin file terms-of-reference.pdf",
+    params=_PIN_PARAMS,
+    title="Pin a file",
+    submit="Pin",
+    requires=_require_document,
+)
+@router.command(
+    UNPIN_COMMAND,
+    Action.RUN_GROUP,
+    summary="Stop showing a file at the top of your group’s documents",
+    example="unpin file terms-of-reference.pdf",
+    params=_PIN_PARAMS,
+    title="Unpin a file",
+    submit="Unpin",
+    requires=_require_document,
+)
+def pin_file(ctx: Context) -> Reply:
+    """Pins or unpins, depending on the command's name."""
+    is_pinned = ctx.command.name == PIN_COMMAND
+    documents = _require_document(ctx)
+    for document in documents:
+        ctx.tx.files.set_pinned(document.subject, document.file.id, is_pinned=is_pinned)
+    title = ctx.l10n.words("File pinned") if is_pinned else ctx.l10n.words("File unpinned")
+    return ctx.show(
+        title,
+        *(ctx.l10n.paragraph(_label_document(ctx, document)) for document in documents),
+        ctx.button("Documents", "documents", ctx.tx.groups.get(documents[0].group_id).slug),
+    )
