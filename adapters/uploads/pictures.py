@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from io import BytesIO
-from math import ceil, sqrt
+from math import ceil, floor, sqrt
 from typing import IO
 
 from PIL import ExifTags, Image, ImageOps, PngImagePlugin
@@ -33,8 +33,12 @@ MAX_THUMBNAIL_BYTES = 1_000_000
 MAX_STORED_PIXELS = MAX_STORED_MEGAPIXELS * MEGAPIXEL
 MIN_SCALED_PIXELS = 2 * MEGAPIXEL
 """Scaling a picture down leaves at least this many."""
-RESAMPLED_PIXELS = 4 * MEGAPIXEL
-"""The size for a picture that is too large to keep whole, but would be too small if its sides were halved."""
+RESAMPLED_PIXELS = 3 * MEGAPIXEL
+"""The size for a picture that its decoder has not made small enough."""
+STRIP_ROWS = 32
+"""How many rows of a copy are made at a time."""
+LANCZOS_RADIUS = 3
+"""How many pixels around it, counted in the copy, contribute to a resampled pixel."""
 MAX_STORED_BYTES = 4 * MEGABYTE
 """A screenshot is far smaller. A photo that is larger as a PNG becomes a JPEG."""
 MAX_JPEG_SIDE_PIXELS = 65_500
@@ -135,13 +139,14 @@ def _read_picture(file: IO[bytes], kind: FileType) -> tuple[Image.Image, bool]:
         original.draft(None, _scale_to_area(original, MIN_SCALED_PIXELS))
     if original.width * original.height > MAX_DECODED_PIXELS:  # a lossless JPEG keeps its size
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS)
-    picture = _reduce(original)
+    needs_resampling = original.width * original.height > MAX_STORED_PIXELS
+    picture = _copy(
+        original, _scale_to_area(original, RESAMPLED_PIXELS) if needs_resampling else original.size
+    )
     orientation = 1  # upright
     with suppress(SyntaxError, ValueError, OSError):  # broken metadata does not spoil a picture
         orientation = original.getexif().get(ExifTags.Base.Orientation, orientation)
     del original  # frees its memory before the next copy is made
-    if picture.width * picture.height > MAX_STORED_PIXELS:
-        picture = picture.resize(_scale_to_area(picture, RESAMPLED_PIXELS), Image.Resampling.LANCZOS)
     picture.getexif()[ExifTags.Base.Orientation] = orientation
     ImageOps.exif_transpose(picture, in_place=True)
     return picture, is_too_large
@@ -183,22 +188,24 @@ def _scale_to_area(picture: Image.Image, pixels: int) -> tuple[int, int]:
     return ceil(picture.width * scale), ceil(picture.height * scale)
 
 
-def _reduce(original: Image.Image) -> Image.Image:
-    """Returns a copy in RGB or RGBA, with half the width and height if that leaves `MIN_SCALED_PIXELS`.
+def _copy(original: Image.Image, size: tuple[int, int]) -> Image.Image:
+    """Returns the pixels in RGB or RGBA, resampled to this size.
 
-    It converts one strip at a time, to avoid a second copy of the whole picture.
+    It works on one strip at a time, because converting or resampling the whole picture takes further copies.
     """
-    width, height = original.size
-    factor = 2 if width * height >= 4 * MIN_SCALED_PIXELS else 1
-    mode = "RGBA" if original.has_transparency_data else "RGB"
-    reduced = Image.new(mode, (ceil(width / factor), ceil(height / factor)))
-    strip_height = 16 * factor
-    for top in range(0, height, strip_height):
-        strip = original.crop((0, top, width, min(top + strip_height, height)))
+    copy = Image.new("RGBA" if original.has_transparency_data else "RGB", size)
+    scale = original.height / copy.height
+    for top in range(0, copy.height, STRIP_ROWS):
+        bottom = min(top + STRIP_ROWS, copy.height)
+        first_row = max(floor((top - LANCZOS_RADIUS) * scale), 0)
+        end_row = min(ceil((bottom + LANCZOS_RADIUS) * scale), original.height)
+        strip = original.crop((0, first_row, original.width, end_row))
         if strip.mode.startswith("I"):  # a conversion would clip 16-bit values instead of scaling them
             strip = strip.convert("I").point(lambda value: value / 257)  # 65535 becomes 255
-        reduced.paste(strip.convert(mode).reduce(factor), (0, top // factor))
-    return reduced
+        box = (0, top * scale - first_row, strip.width, min(bottom * scale - first_row, strip.height))
+        resized = strip.convert(copy.mode).resize((copy.width, bottom - top), Image.Resampling.LANCZOS, box)
+        copy.paste(resized, (0, top))
+    return copy
 
 
 def _encode(picture: Image.Image, file_format: str, **options: int) -> bytes:

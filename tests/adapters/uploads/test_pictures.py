@@ -7,7 +7,7 @@ from io import BytesIO
 from typing import Any
 
 import pytest
-from PIL import ExifTags, Image, PngImagePlugin
+from PIL import ExifTags, Image, ImageChops, PngImagePlugin
 
 from adapters.uploads.pictures import MAX_STORED_BYTES, MAX_THUMBNAIL_BYTES, RewrittenPicture, rewrite_picture
 from adapters.uploads.recognition import recognise
@@ -94,6 +94,22 @@ def test_a_larger_picture_is_scaled_by_its_area(size: tuple[int, int], file_form
     assert picture.is_scaled_down
     assert 2_000_000 <= width * height <= 6_000_000
     assert width / height == pytest.approx(size[0] / size[1], rel=0.02)
+
+
+def test_a_whole_screenshot_keeps_every_pixel() -> None:
+    screenshot = Image.effect_noise((300, 700), 60).convert("RGB")
+
+    assert open_rewritten(encode_picture(screenshot, "PNG")).tobytes() == screenshot.tobytes()
+
+
+def test_a_scaled_picture_has_no_seams() -> None:
+    picture = Image.effect_noise((100, 400), 60).resize((1300, 5200)).convert("RGB")
+
+    scaled = open_rewritten(encode_picture(picture, "PNG", compress_level=1))
+
+    difference = ImageChops.difference(scaled, picture.resize(scaled.size, Image.Resampling.LANCZOS))
+    assert scaled.format == "PNG"
+    assert not any(difference.convert("L").histogram()[3:]), "more than rounding explains"
 
 
 def test_a_small_picture_is_its_own_thumbnail() -> None:
