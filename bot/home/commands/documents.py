@@ -81,6 +81,11 @@ def _offer_other_lists(ctx: Context, shown_group: Group) -> Iterator[Button]:
         yield Button(cards.name_owner(ctx.tx, group, ctx.l10n), "documents", (group.slug,))
 
 
+def _documents_button(ctx: Context, group: Group) -> Button:
+    button = ctx.button("Documents", "documents", group.slug)
+    return button if ctx.in_chat else cards.page_button(button.label, group)
+
+
 def _list_groups_for_adding(ctx: Context) -> list[Group]:
     plenary = ctx.tx.groups.plenary
     return [*([plenary] if ctx.may_run_group(plenary.id) else []), *list_sender_groups(ctx)]
@@ -145,7 +150,7 @@ def add_document(ctx: Context) -> Reply:
     # The text does not name the files, because a file's name is erased when it is removed.
     text = check_text(ctx.text("text") or l10n.count_words("New document", "New documents", len(files)))
     notifies = bool(ctx.text("notify"))
-    documents_button = ctx.button("Documents", "documents", group.slug)
+    documents_button = _documents_button(ctx, group)
     if group.kind is not GroupKind.PLENARY:
         content = UpdateContent(text, file_ids=list_offered_ids(ctx))
         update = publishing.post_update(ctx, group, content, publishing.find_origin(ctx))
@@ -249,5 +254,5 @@ def pin_file(ctx: Context) -> Reply:
     return ctx.show(
         title,
         *(ctx.l10n.paragraph(_label_document(ctx, document)) for document in documents),
-        ctx.button("Documents", "documents", ctx.tx.groups.get(documents[0].group_id).slug),
+        _documents_button(ctx, ctx.tx.groups.get(documents[0].group_id)),
     )
