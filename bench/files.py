@@ -14,6 +14,7 @@ from itertools import count
 from pathlib import Path
 
 import aiohttp
+from PIL import Image
 
 from adapters.uploads.storage import CHUNK_BYTES, DatabaseFiles
 from adapters.web import session
@@ -33,7 +34,7 @@ from bot.ports import Store, Transaction
 from bot.requests import Args, ConversationKey
 from bot.views import Button
 from tests.rigs.databases import postgres
-from tests.rigs.sample_files import make_pdf, make_png, stream
+from tests.rigs.sample_files import encode_picture, make_pdf, make_png, stream
 from tests.scenarios.pages import Page
 
 UPLOADS = 10
@@ -44,6 +45,8 @@ PAUSE = 0.05
 """Seconds between a receipt and the next ballot."""
 MEGABYTES = 300
 BACKUP = "backup.plenary"
+PHOTO_SIZES = ((4032, 3024), (8160, 6120))
+"""Those of phones, in pixels."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,6 +79,7 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
     (vote,) = (await seed_slack(url, folder, voters, 1)).votes
     authors, files = await _prepare(url, voters, stored)
     contents = [make_pdf(f"Upload {number}", size=MAX_FILE_BYTES) for number in range(uploads)]
+    photo_contents = [_make_photo(*size) for size in PHOTO_SIZES]
 
     with reserve_core() as core:
         async with Sink(TEAM) as sink:
@@ -97,6 +101,8 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
                 withdrawal = await hall.vote_during(hall.withdraw(authors[0], stored, url))
                 await hall.upload(authors[-1], make_png(4000, 4000))
                 with_picture = server.read_memory("VmHWM")
+                photos = await hall.vote_during(*map(hall.upload, authors[-3:-1], photo_contents))
+                with_photos = server.read_memory("VmHWM")
     restoring = await _run_command(folder, settings, "restore", BACKUP, "--replace")
     kept = uploads + max(stored - MAX_ATTACHED_FILES, 0)  # the withdrawal survives the restore
     require(count_rows(url, "attachments") == kept, "restored files are missing")
@@ -109,6 +115,11 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
         Figure(heading, "until the last file has arrived, s", [transfers.seconds]),
         Figure(heading, "memory at the peak, MB", [memory], at_most=MEGABYTES),
         Figure(heading, "the same after a PNG of 16 megapixels, MB", [with_picture], at_most=MEGABYTES),
+        Figure(
+            heading, "the same after photos of 12 and 50 megapixels, MB", [with_photos], at_most=MEGABYTES
+        ),
+        Figure(heading, "slowest ballot while those photos are stored, s", [photos.slowest], at_most=1),
+        Figure(heading, "until both photos are stored, s", [photos.seconds]),
         Figure(heading, "load of the machine then", [transfers.load]),
         Figure(full, "memory of a backup, MB", [backing_up.result()], at_most=MEGABYTES),
         Figure(full, "time of a backup, s", [during_backup.seconds]),
@@ -116,6 +127,12 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
         Figure(full, "slowest ballot while five files are deleted, s", [withdrawal.slowest], at_most=1),
         Figure(full, "memory of a restore, MB", [restoring], at_most=MEGABYTES),
     ]
+
+
+def _make_photo(width: int, height: int) -> bytes:
+    """A JPEG with enough grain to be as large as a phone's."""
+    grain = Image.effect_noise((width // 3, height // 3), 40).resize((width, height))
+    return encode_picture(grain.convert("RGB"), "JPEG", quality=85)
 
 
 async def _prepare(url: str, voters: int, stored: int) -> tuple[list[Author], list[StoredFile]]:
