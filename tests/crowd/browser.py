@@ -29,7 +29,7 @@ _LINK_IN_MAIL = re.compile(rf"^(.*?):?\s<?{re.escape(URL)}(/[^\s>]*)", re.MULTIL
 class _Form:
     action: str = ""
     method: str = "get"
-    has_file: bool = False
+    needs_file: bool = False
     hidden: dict[str, str] = field(default_factory=dict)
     boxes: dict[str, Box] = field(default_factory=dict)
 
@@ -67,7 +67,6 @@ class _Page(HTMLParser):
             self._form = self._find_form(given["id"]) if "id" in given else _Form()
             self._form.action = given.get("action", "")
             self._form.method = given.get("method", "get")
-            self._form.has_file = "enctype" in given
         form = self._find_form(given["form"]) if "form" in given else self._form
         if "hidden" in given:
             self._hidden = tag
@@ -93,7 +92,9 @@ class _Page(HTMLParser):
             form.boxes.setdefault(name, Box(name, "several" if kind == "checkbox" else "one"))
             if kind != "select":
                 self._add_option(form, name, value, is_chosen="checked" in given)
-        elif kind != "file":
+        elif kind == "file":
+            form.needs_file = "required" in given
+        else:
             shape = "text" if tag == "textarea" else _KINDS.get(kind, "line")
             form.boxes[name] = Box(
                 name, shape, value, is_optional="required" not in given and shape == "line"
@@ -177,7 +178,7 @@ class Browser:
         style = next((Style(name) for name in classes if name in ("primary", "danger")), Style.NORMAL)
         if form is None:
             return self.offer_link(person, label, given.get("href", ""), style)
-        if not label or form.has_file or given.get("type") == "button" or "disabled" in given:
+        if not label or form.needs_file or given.get("type") == "button" or "disabled" in given:
             return None
         pressed = {given["name"]: given["value"]} if "name" in given else {}
         action = given.get("formaction") or form.action
