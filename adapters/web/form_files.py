@@ -6,6 +6,7 @@ which of them were saved.
 
 import asyncio
 import secrets
+from dataclasses import replace
 from functools import partial
 
 from starlette.requests import Request as HttpRequest
@@ -38,10 +39,12 @@ MAX_BODY_BYTES = MAX_ATTACHED_FILES * MAX_FILE_BYTES + forms.MAX_FORM_BYTES
 _FILE_IDS_INPUT = f"arg-{FILE_IDS_FIELD}"
 
 
-async def read_form_with_files(site: Site, request: HttpRequest, visit: Visit) -> dict[str, str]:
-    """Stores the form's files, and returns its fields with their ids.
+async def read_form_with_files(
+    site: Site, request: HttpRequest, visit: Visit
+) -> tuple[dict[str, str], list[int]]:
+    """Stores the form's files. Returns its fields, which name them for the command, and their ids.
 
-    The files of somebody who is signed out are skipped, and the caller keeps the text for them.
+    The files of somebody who is signed out or would be refused are skipped, and the fields then say so.
     """
     body = MultipartBody(request, MAX_BODY_BYTES)
     fields: dict[str, str] = {}
@@ -51,7 +54,7 @@ async def read_form_with_files(site: Site, request: HttpRequest, visit: Visit) -
         while part := await body.read_part():
             if part.filename is None:
                 _add_field(fields, part.name, await body.read_text(forms.MAX_FORM_BYTES))
-            elif part.filename and _may_upload(visit, fields):
+            elif part.filename and (files or await _may_upload(site, visit, fields)):
                 file = await _add_row(site, visit, clean_file_name(part.filename), fields)
                 added_ids.append(file.id)
                 has_room = sum(other.is_kept for other in files) < MAX_ATTACHED_FILES
@@ -63,8 +66,11 @@ async def read_form_with_files(site: Site, request: HttpRequest, visit: Visit) -
     except BaseException:
         await asyncio.shield(delete_unattached(site, added_ids))
         raise
-    file_ids = (*parse_file_ids(fields.get(_FILE_IDS_INPUT, "")), *(file.id for file in files))
-    return fields | {_FILE_IDS_INPUT: format_file_ids(dict.fromkeys(file_ids))} if files else fields
+    file_ids = [file.id for file in files]
+    if file_ids:  # a form that is shown again already names the files of its first attempt
+        earlier_ids = parse_file_ids(fields.get(_FILE_IDS_INPUT, ""))
+        fields[_FILE_IDS_INPUT] = format_file_ids(dict.fromkeys((*earlier_ids, *file_ids)))
+    return fields, file_ids
 
 
 def _add_field(fields: dict[str, str], name: str, value: str) -> None:
@@ -75,10 +81,15 @@ def _add_field(fields: dict[str, str], name: str, value: str) -> None:
         raise RequestRejected(413, "too large")
 
 
-def _may_upload(visit: Visit, fields: dict[str, str]) -> bool:
-    """Our forms have their CSRF token before any file."""
+async def _may_upload(site: Site, visit: Visit, fields: dict[str, str]) -> bool:
+    """Whether the sender may use the command. Our forms have their token and subject before any file."""
     has_token = session.is_csrf_token_valid(fields.get("token", ""), visit.token)
-    return has_token and visit.is_confirmed and visit.stores_files
+    if not (has_token and visit.is_confirmed and visit.stores_files) or LOST_FILES_FIELD in fields:
+        return False
+    # Without its text, the command only checks its preconditions. With `is_link` it changes nothing.
+    command, args = forms.parse_form({name: value for name, value in fields.items() if name != "field-text"})
+    reply = await site.dispatch(replace(visit.build_request("", command, args), is_link=True))
+    return not reply.refused
 
 
 def _format_origin(fields: dict[str, str]) -> str:

@@ -29,7 +29,7 @@ MAX_TOTAL_LENGTH = 7000
 TRUNCATED_FIELD = "shortened"
 """The field that marks a form whose text did not fit."""
 LOST_FILES_FIELD = "without-files"
-"""The field that marks a form whose files were not stored, because its author was signed out."""
+"""The field that marks a form whose files were not stored, because its author was signed out or refused."""
 
 
 async def is_author_signed_out(site: Site, visit: Visit, form: Mapping[str, str]) -> bool:

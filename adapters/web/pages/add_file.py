@@ -80,8 +80,8 @@ async def _handle_form_with_files(site: Site, uploads: Uploads, request: HttpReq
     if visit.member and uploads.is_at_limit(visit):
         raise RequestRejected(429, "too many uploads in progress", retry_after=10)
     with uploads.counting(visit) if visit.member else nullcontext():
-        fields = await read_form_with_files(site, request, visit)
-    return await submissions.run_form(site, request, visit, fields)
+        fields, file_ids = await read_form_with_files(site, request, visit)
+    return await submissions.run_form(site, request, visit, fields, file_ids)
 
 
 async def _find_subject(site: Site, request: HttpRequest, visit: Visit) -> FileSubject:
