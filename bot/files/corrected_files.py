@@ -4,14 +4,15 @@ The new file gets a number, as in “Budget (2).pdf”, and the reply asks wheth
 is lost until the sender has answered, even if the new file cannot be stored.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
+from dataclasses import replace
 from itertools import count
 
 from bot.commands.context import Context
 from bot.domain.files import PICTURE_EXTENSIONS, StoredFile, clean_file_name, split_extension
 from bot.files.attaching import attach_files
 from bot.requests import Args
-from bot.views import Actions, Element, Style
+from bot.views import Actions, Button, Card, Element, Style
 
 REPLACE_FILE_COMMAND = "replace-file"
 _MAX_NUMBERED_STEM_LENGTH = 100
@@ -68,3 +69,20 @@ def _ask_about_replacing(
         ctx.button("Keep both files", REPLACE_FILE_COMMAND, *Args.from_names(values).to_button()),
     )
     return question, Actions(buttons)
+
+
+def drop_questions_about(card: Card, unsaved_ids: Collection[int]) -> Card:
+    """Returns a receipt without the questions about files whose download has failed since they were asked."""
+    body: list[Element] = []
+    for part in card.body:
+        button = part.buttons[0] if isinstance(part, Actions) and part.buttons else None
+        if button and _is_answer_about(button, unsaved_ids):
+            body.pop()  # the question is right above its buttons
+        else:
+            body.append(part)
+    return replace(card, body=tuple(body))
+
+
+def _is_answer_about(button: Button, file_ids: Collection[int]) -> bool:
+    is_answer = button.command == REPLACE_FILE_COMMAND
+    return is_answer and int(Args.from_button(*button.args).by_name["file"]) in file_ids

@@ -25,6 +25,8 @@ from bot.domain.policy import Action
 from bot.facts.people import find_account
 from bot.files.attaching import build_file_id_args, queue_download
 from bot.files.cards import join_file_names, render_file_receipt
+from bot.files.chat_lines import find_file_link
+from bot.files.corrected_files import drop_questions_about
 from bot.groups.output_files import offer_replacement_file
 from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import EVERYTHING
@@ -191,12 +193,21 @@ def _add_file_notes(ctx: Context, reply: Reply) -> Reply:
     notes = _render_file_notes(ctx, reply)
     view = reply.view
     if isinstance(view, Card):
-        card = _add_upload_button(ctx, view, reply.file_ids).add_notes(*notes)
+        card = _drop_unsaved_files(ctx, view, reply.file_ids)
+        card = _add_upload_button(ctx, card, reply.file_ids).add_notes(*notes)
         annotated_reply = replace(reply, view=card)
         # A reply that `quotes` a member's text is edited when that text changes, which Plenary notices by a
         # digest. The downloads have ended since that digest was calculated, so it is calculated again.
         return add_answer_slot(ctx, annotated_reply) if reply.quotes else annotated_reply
     return replace(reply, view=replace(view, intro=(*view.intro, *notes)))
+
+
+def _drop_unsaved_files(ctx: Context, card: Card, file_ids: Sequence[int]) -> Card:
+    """Drops the links to the files that could not be stored after the handler had listed them."""
+    unsaved = [file for file in ctx.tx.files.list_by_ids(file_ids) if file.problem]
+    dead_urls = {f"{ctx.url}{file.path}" for file in unsaved}
+    body = (part for part in card.body if not ((link := find_file_link(part)) and link.url in dead_urls))
+    return drop_questions_about(replace(card, body=tuple(body)), [file.id for file in unsaved])
 
 
 def _add_upload_button(ctx: Context, card: Card, file_ids: Sequence[int]) -> Card:
