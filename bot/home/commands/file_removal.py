@@ -155,7 +155,7 @@ def _require_deletable_file(ctx: Context) -> StoredFile:
     Action.EDIT_REMARK,
     Action.RUN_GROUP,
     hidden=True,
-    summary="Delete a file attached to your update",
+    summary="Delete a file of your update, your reply or a translation",
     example="delete-file 7",
     params=(Param("file", Takes.NUMBER, "File", key=True),),
     title="Remove a file",

@@ -27,7 +27,7 @@ MAX_QUERY_LENGTH_IN_TITLE, MAX_QUERY_LENGTH_IN_URL = 40, 200
     "find",
     Action.SEE,
     effect=Effect.READS,
-    summary="Search decisions, votes and updates by keyword",
+    summary="Search decisions, votes, updates, replies and file names",
     example="find portfolio",
     params=(
         Param("text", Takes.TEXT, "Search for", hint="You can type just the first few letters of a word."),
