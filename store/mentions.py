@@ -28,7 +28,7 @@ from sqlalchemy import (
 )
 
 from bot.domain.keys import Key
-from bot.domain.meetings.search import PieceKind
+from bot.domain.meetings.search import PieceKind, spell_out_file_name
 from bot.domain.people.name_spellings import NameMatcher
 from bot.domain.spelling import fold_text
 from bot.domain.votes.rule import Rule, read_rule
@@ -161,7 +161,8 @@ def _update_derived_data(sql: Sql, table: Table, row: RowMapping) -> list[int]:
     """Updates what is derived from a changed row. Returns the numbers of the log entries that it erased."""
     if table in _SEARCH_ENTRIES:
         kind, template = _SEARCH_ENTRIES[table]
-        Archive(sql).replace_words(kind, row["id"], template.format_map(row))
+        text = template.format_map(row)
+        Archive(sql).replace_words(kind, row["id"], spell_out_file_name(text) if table is files else text)
     if table is note_versions:  # the versions of a meeting's minutes
         mark_erased_text(sql, row["meeting_id"], row["version"])
     if table is rolls:

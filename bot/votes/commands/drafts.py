@@ -69,7 +69,7 @@ from bot.votes.drafting import (
     plan_draft,
     preview_draft,
 )
-from bot.votes.endorsements import ENDORSEMENT_PARAMS, has_draft_on_agenda
+from bot.votes.endorsements import ENDORSEMENT_PARAMS, has_draft_on_agenda, refuse_withdrawn_version
 from bot.votes.lookup import authorise_vote, require_visible_vote, require_vote
 from bot.votes.opening import read_profile
 from bot.votes.switching import find_switch_obstacle, switch_item_title, switch_rule
@@ -405,6 +405,7 @@ def _require_fit_for_agenda(ctx: Context) -> None:
     if not vote.rule.subject:  # only a vote that endorses a version of a document has a subject
         return
     version = EndorsementSubject.parse(vote.rule.subject)
+    refuse_withdrawn_version(ctx.tx, version)
     if has_draft_on_agenda(ctx.tx, version) and not was_on_agenda(ctx.tx, vote):
         raise Refusal("A vote on this version is already on the agenda.").offer("Agenda", "agenda")
 
