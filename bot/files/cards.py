@@ -129,9 +129,12 @@ def render_file_receipt(
 
     The list is empty if there is nothing to say. Before the text is posted, accepted files are only named.
     """
-    accepted = _describe_posted(files, l10n) if is_posted else _describe_unposted(files, l10n)
-    note = join_sentences(*accepted, describe_unsaved_files(files, l10n))
-    return [l10n.paragraph(*note, style=Style.MUTED)] if note else []
+    unsaved = describe_unsaved_files(files, l10n)
+    if is_posted:
+        notes = [join_sentences(*_describe_posted(files, l10n), unsaved)]
+    else:
+        notes = [*_describe_unposted(files, l10n), unsaved]
+    return [l10n.paragraph(*note, style=Style.MUTED) for note in notes if note]
 
 
 def _describe_posted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[Spans]:

@@ -15,6 +15,7 @@ from bot.requests import Args
 from bot.views import Actions, Button, Card, Element, Style
 
 REPLACE_FILE_COMMAND = "replace-file"
+KEEP_BOTH_FIELD = "keep"
 _MAX_NUMBERED_STEM_LENGTH = 100
 """It leaves room for the number within `MAX_FILE_NAME_LENGTH`."""
 
@@ -62,11 +63,12 @@ def _ask_about_replacing(
         earlier=earlier.name,
         name=name,
     )
-    values = {"subject": subject, "file": str(file_id)}
-    replacing = Args.from_names({**values, "earlier": str(earlier.id)}).to_button()
+    values = {"subject": subject, "file": str(file_id), "earlier": str(earlier.id)}
+    replacing = Args.from_names(values).to_button()
+    keeping = Args.from_names({**values, KEEP_BOTH_FIELD: "yes"}).to_button()
     buttons = (
         ctx.button("Replace earlier file", REPLACE_FILE_COMMAND, *replacing),
-        ctx.button("Keep both files", REPLACE_FILE_COMMAND, *Args.from_names(values).to_button()),
+        ctx.button("Keep both files", REPLACE_FILE_COMMAND, *keeping),
     )
     return question, Actions(buttons)
 

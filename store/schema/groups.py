@@ -237,6 +237,7 @@ updates = table(
     Column("left_out", Text),
     Column("is_deleted", Flag),
     Column("output_id", Id),
+    Column("is_quiet", Flag),
     Column("output_version", Integer),
     Column("via", Text),
     Column("shares_thread", Flag, nullable=False, server_default="0"),

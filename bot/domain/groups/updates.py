@@ -101,6 +101,8 @@ class Update:
     """The name of the API token that posted it."""
     call_id: int | None = None
     call_part: CallPart | None = None
+    is_quiet: bool = False
+    """Whether it is an announcement that only adds a document, and was sent to nobody."""
 
     @property
     def is_publication(self) -> bool:

@@ -137,6 +137,7 @@ def add_translation(ctx: Context) -> Reply:
         return ctx.show(
             l10n.words("Now upload your file"), l10n.paragraph(title), common_note, primary_upload
         )
+    ctx.propose(l10n.words("Add this translation?"), l10n.paragraph(title), yes=l10n.words("Add translation"))
     if common_note:
         ctx.confirm(
             l10n.words("Publish “{title}” for all members?", title=title),

@@ -54,6 +54,7 @@ from bot.groups.commands.updates import require_update
 from bot.groups.report_drafts import list_copying_reports
 from bot.requests import IN_PLACE_FIELD, Args, Reply
 from bot.views import Element, Form, Style
+from bot.votes.cards.endorsements import render_output
 from bot.votes.missing_file import list_endorsement_requests
 
 router = Router()
@@ -267,6 +268,11 @@ def withdraw_update(ctx: Context) -> Reply:
         # so that restoring the message does not bring the update back.
         publishing.make_withdrawal_final(ctx, update)
     group = ctx.tx.groups.get(update.group_id)
+    if update.is_publication:
+        output, _ = read_published_version(ctx.tx, update)
+        remaining = render_output(ctx.tx, output, ctx.l10n, ctx.url) if output.versions else ()
+        title = ctx.l10n.words("Version {version} withdrawn", version=expect(update.output_version))
+        return ctx.show(title, *remaining, ctx.button("Outputs", "outputs", group.slug))
     copy_notice = None
     if list_copying_reports(ctx.tx, update):
         copy_notice = ctx.l10n.text(

@@ -10,19 +10,21 @@ from datetime import datetime
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
-from bot.domain.groups.outputs import Output
+from bot.domain.groups.outputs import Output, Translation
 from bot.domain.instants import to_local
-from bot.domain.keys import Key
+from bot.domain.keys import Key, split_key
 from bot.domain.meetings.search import split_for_index
 from bot.domain.policy import Actor
 from bot.domain.votes.endorsements import Endorsement, EndorsementSubject
 from bot.facts.endorsements import list_endorsements, map_translation_files
 from bot.facts.meetings import read_meeting
+from bot.groups.cards.versions import name_translated_version
 from bot.home.documents import Document, list_documents
 from bot.minutes.cards.minutes import name_minutes
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import FILE_LINE_PREFIX, Button, Link, Spans, Strong, Text, join_facts
+from bot.votes.cards.endorsements import name_version
 from bot.votes.cards.version_files import find_reading_url, name_translation
 
 PIN_PREFIX = "📌 "
@@ -105,10 +107,17 @@ def render_entry(tx: Transaction, entry: Entry, l10n: Localizer, url: str, zone:
         case Document():
             link = Link(entry.file.name, f"{url}{entry.file.path}")
             day = _format_day(tx, entry.at, l10n, zone)
-            if entry.is_pinned:
-                return l10n.paragraph(PIN_PREFIX, link, f" · {day}")
-            author = tx.people.member(entry.file.member_id).name
-            return l10n.paragraph(FILE_LINE_PREFIX, link, f" · {author}, {day}")
+            byline = day if entry.is_pinned else f"{tx.people.member(entry.file.member_id).name}, {day}"
+            facts = " · ".join(filter(None, (name_output_version(tx, entry, l10n), byline)))
+            return l10n.paragraph(PIN_PREFIX if entry.is_pinned else FILE_LINE_PREFIX, link, f" · {facts}")
+
+
+def name_output_version(tx: Transaction, document: Document, l10n: Localizer) -> str:
+    """Says which version of an output a file is, or translates. It is "" for any other file."""
+    if translation := Translation.parse(document.subject):
+        return name_translated_version(tx, translation, l10n)
+    is_version = split_key(document.subject)[0] == Key.OUTPUT
+    return name_version(tx, EndorsementSubject.parse(document.subject), l10n) if is_version else ""
 
 
 def _format_day(tx: Transaction, at: datetime, l10n: Localizer, zone: str) -> str:

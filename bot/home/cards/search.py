@@ -40,7 +40,7 @@ from bot.facts.endorsements import filter_endorsed_versions, find_endorsement, i
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls, updates
 from bot.groups.cards.replies import name_reply
-from bot.home.cards.documents import name_owner
+from bot.home.cards.documents import name_output_version, name_owner
 from bot.home.documents import Document, list_documents
 from bot.meetings.cards import decisions
 from bot.minutes.cards.decisions import describe_show_of_hands, label_with_outcome
@@ -265,13 +265,15 @@ def _build_file_hit(
     tx: Transaction, document: Document, l10n: Localizer, url: str, terms: Collection[Term]
 ) -> Hit:
     file = document.file
+    version = name_output_version(tx, document, l10n)
+    discussion = Link(l10n.words("View discussion"), f"{url}{document.discussion_path}")
     return Hit(
         Piece(PieceKind.FILE, file.id),
         l10n.words("File from {person}", person=tx.people.member(file.member_id).name),
         name_owner(tx, tx.groups.get(document.group_id), l10n),
         document.at,
         _highlight_matches(file.name, terms),
-        status=(Link(l10n.words("View discussion"), f"{url}{document.discussion_path}"),),
+        status=(f"{version} · ", discussion) if version else (discussion,),
     )
 
 

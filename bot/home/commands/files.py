@@ -30,7 +30,7 @@ from bot.domain.spelling import read_number
 from bot.facts.questions import NEVER_MIND_BUTTON
 from bot.files.attaching import attach_offered_files, build_file_id_args, list_offered_files, list_offered_ids
 from bot.files.cards import join_file_names, render_file_links, render_files
-from bot.files.corrected_files import REPLACE_FILE_COMMAND, attach_as_correction
+from bot.files.corrected_files import KEEP_BOTH_FIELD, REPLACE_FILE_COMMAND, attach_as_correction
 from bot.files.removal import remove_from_subject
 from bot.groups.cards.updates import name_update
 from bot.groups.commands import reports
@@ -41,6 +41,7 @@ from bot.groups.commands.outputs import publish_output_button, require_version_f
 from bot.groups.commands.replies import require_reply_for_file
 from bot.groups.commands.update_changes import require_editable_update
 from bot.groups.publishing import add_files
+from bot.home.commands.documents import ADD_DOCUMENT_COMMAND, list_groups_for_documents
 from bot.meetings.commands import backgrounds
 from bot.requests import Args, Reply
 from bot.views import Asks, Button, Text, TextAnswer
@@ -157,18 +158,18 @@ def _require_correctable_subject(ctx: Context) -> str:
     params=(
         Param("subject", Takes.WORD, "Add to"),
         Param("file", Takes.NUMBER, "File"),
-        Param("earlier", Takes.NUMBER, "Earlier file", optional=True),
+        Param("earlier", Takes.NUMBER, "Earlier file"),
     ),
     title="Replace a file",
     requires=_require_correctable_subject,
 )
 def replace_file(ctx: Context) -> Reply:
-    """Removes the earlier file, and gives its name to the new one. Without an earlier one, both stay."""
+    """Removes the earlier file, and gives its name to the new one, unless the sender keeps both."""
     subject = _require_correctable_subject(ctx)
     file = _require_stored_file(ctx, subject, "file")
-    if not ctx.text("earlier"):
-        return ctx.show(ctx.l10n.words("Both files have been kept"), *_render_links(ctx, subject))
     earlier = _require_stored_file(ctx, subject, "earlier")
+    if KEEP_BOTH_FIELD in ctx.request.args.by_name:
+        return ctx.show(ctx.l10n.words("Both files have been kept"), *_render_links(ctx, subject))
     if earlier.id != file.id:
         ctx.tx.files.copy_pin(subject, earlier.id, file.id)
         remove_from_subject(ctx.tx, subject, earlier.id)
@@ -220,7 +221,7 @@ def offer_files(ctx: Context) -> Reply:
 def _build_destination_buttons(ctx: Context) -> Iterator[Button]:
     """Yields a button for each way to share the files.
 
-    They can go into a new update, the sender's recent update, or an output.
+    They can go into a new update, the sender's recent update, a list of documents, or an output.
     """
     file_args = build_file_id_args(list_offered_ids(ctx))
     args = Args.from_names(file_args).to_button()
@@ -230,6 +231,9 @@ def _build_destination_buttons(ctx: Context) -> Iterator[Button]:
     if latest and latest.posted_at > ctx.now - RECENT_UPDATE_WINDOW:
         add_args = Args.from_names({"subject": Key.UPDATE.of(latest.id), **file_args}).to_button()
         yield ctx.button("Add to my update", ADD_FILE_COMMAND, *add_args)
+    if list_groups_for_documents(ctx):
+        document_args = Args.from_names({**file_args, OPEN_FORM_FIELD: "yes"}).to_button()
+        yield ctx.button("Add a document", ADD_DOCUMENT_COMMAND, *document_args, form=True)
     can_publish_output = publish_output_button(ctx, ctx.tx.groups.all()) is not None
     if can_publish_output:
         first_file = list_offered_files(ctx)[0]

@@ -233,7 +233,10 @@ def _render_file_notes(ctx: Context, reply: Reply) -> list[Text]:
     # A file is posted once it has a subject, such as the update that it is attached to.
     posted = [file for file in files if ctx.tx.files.list_subjects(file.id)]
     notes = render_file_receipt(posted, ctx.l10n)
-    if unposted := [file for file in files if file not in posted and file.member_id == ctx.member.id]:
-        names = join_file_names(unposted, ctx.l10n)
+    unposted = [file for file in files if file not in posted and file.member_id == ctx.member.id]
+    # Without its link, because that is not shared either.
+    notes += render_file_receipt([replace(file, link="") for file in unposted if file.problem], ctx.l10n)
+    if usable := [file for file in unposted if not file.problem]:
+        names = join_file_names(usable, ctx.l10n)
         notes.append(ctx.muted("Your message was not posted, so {names} could not be saved.", names=names))
     return notes

@@ -18,6 +18,7 @@ from bot.domain.policy import Action
 from bot.domain.spelling import read_number
 from bot.facts.questions import Question
 from bot.files.attaching import build_file_id_args
+from bot.groups.cards.replies import REPLY_COMMAND
 from bot.groups.commands.outputs import publish_output_button
 from bot.groups.reading import list_reply_offers
 from bot.home.commands.files import OFFER_FILES_COMMAND
@@ -76,6 +77,8 @@ def read_as_caption(ctx: Context, line: str, meaning: Intent | Reply) -> Intent 
     # There is a file to store if one can be downloaded, Plenary has a storage, and the sender may post.
     if not (written and written.downloads and ctx.stores_files and ctx.is_allowed(Action.TAKE_PART)):
         return meaning
+    if reply_intent := _read_as_reply(ctx, line):
+        return reply_intent
     if isinstance(meaning, Intent) and _is_certain_or_keeps_files(ctx, meaning):
         return meaning
     update_intent = Intent("preview-update", Args.from_names({"text": line}))
@@ -83,6 +86,17 @@ def read_as_caption(ctx: Context, line: str, meaning: Intent | Reply) -> Intent 
     if suggestions and suggestions[0].command == "output":
         return _read_as_output(ctx, suggestions[0], update_intent)
     return update_intent
+
+
+def _read_as_reply(ctx: Context, line: str) -> Intent | None:
+    """Proposes “reply 12 My comments” as a reply to update 12.
+
+    Without a file, that line answers a question to the secretariat, and such an answer takes no files.
+    """
+    verb, number, text = (*line.split(maxsplit=2), "", "", "")[:3]
+    if not (ctx.is_word_for("verb", "reply", verb) and ctx.tx.updates.get(read_number(number))):
+        return None
+    return Intent(REPLY_COMMAND, Args.from_names({"update": str(read_number(number)), "text": text}))
 
 
 def _is_certain_or_keeps_files(ctx: Context, intent: Intent) -> bool:
