@@ -10,11 +10,22 @@ from bot.domain.groups.memberships import find_represented_organisations
 from bot.elections.cards.seats import render_seats, render_vacancies
 from bot.facts.groups import find_lead, list_member_ids
 from bot.groups.cards.joining import find_purpose
+from bot.home.cards.documents import name_list
 from bot.ports import Transaction
 
 
 def routes(site: Site) -> list[Route]:
-    return [site.route("/groups", "group_list.html", _list_groups, visitors=True)]
+    return [site.route("/groups", "group_list.html", _build_page, visitors=True)]
+
+
+def _build_page(tx: Transaction, visit: Visit) -> Content:
+    """Only confirmed members get links to documents."""
+    plenary = tx.groups.plenary
+    return {
+        "groups": _list_groups(tx, visit),
+        "plenary_slug": plenary.slug if visit.is_confirmed else "",
+        "documents_title": name_list(tx, plenary, visit.l10n),
+    }
 
 
 def _list_groups(tx: Transaction, visit: Visit) -> list[Content]:
