@@ -70,6 +70,11 @@ def upload(address: str, content: str, words: str, who: Who) -> Row:
     return Row(Request("POST", address, upload=content), who, words)
 
 
+def form_with_file(fields: dict[str, str], who: Who) -> Row:
+    """A command's form whose file is posted only if `who` sends it."""
+    return Row(Request("POST", "/files/add/form", fields, upload="tents,40\n"), who, table="attachments")
+
+
 REPORTERS = LEAD | only("focal-point") | SECRETARY
 HAS_CALENDAR = CONFIRMED | only("left")
 """They have the address of their own calendar. After leaving, it only shows the meetings."""
@@ -108,6 +113,9 @@ BOARD = (
     part("/decisions?kind=vote", c.PENDING_VOTE, CONFIRMED | BOARD_READERS),
     part("/decisions?kind=vote", c.CLOSED_GROUP_VOTE, CONFIRMED),
     part("/decisions?q=Goma", "We can host a course in", CONFIRMED),
+    part("/decisions?q=plan", "with-comments", CONFIRMED),
+    part("/decisions?q=unready", "-budget.pdf", LEAD),
+    part("/decisions?q=addresses", "home-", NOBODY),
     page("/decisions/{room_decision}", c.ROOM_DECISION, CONFIRMED),
     page("/outputs/{endorsed_output}", c.ENDORSED_OUTPUT, CONFIRMED | BOARD_READERS),
     page("/outputs/{shared_output}", c.SHARED_OUTPUT, CONFIRMED),
@@ -166,6 +174,19 @@ GROUPS = (
     part("/groups/training", c.UPDATE, CONFIRMED),
     part("/groups/training", c.CALL, CONFIRMED),
     page("/groups/training/about", "Training", SIGNED_IN | IF_PUBLIC),
+    page("/groups/training/documents", c.FILE_NAME, CONFIRMED),
+    part("/groups/training/documents", c.REPLYS_FILE_NAME, CONFIRMED),
+    part("/groups/training/documents", c.SHARED_OUTPUT, CONFIRMED),
+    part("/groups/training/documents", c.DRAFTS_FILE_NAME, LEAD),
+    part("/groups/training/documents", "unposted.pdf", NOBODY),
+    part("/groups/training/documents", c.HIDDEN_REPLYS_FILE_NAME, NOBODY),
+    part("/groups/training/documents", '"pin file"', LEAD | SECRETARY),
+    part("/groups/training/documents", 'type="file"', IN_GROUP),
+    page("/groups/global-meeting/documents", "motion.pdf", CONFIRMED),
+    part("/groups/global-meeting/documents", "Spring meeting", CONFIRMED),
+    part("/groups/global-meeting/documents", "Summer meeting", NOBODY),
+    part("/groups/global-meeting/documents", '"pin file"', SECRETARY),
+    part("/groups/global-meeting/documents", 'type="file"', SECRETARY),
     page("/groups/training/people", "Who can vote in this group", CONFIRMED),
     page("/groups/training/standing", "Participation: Training", CONFIRMED),
     page("/groups/training/report", "Training", CONFIRMED),
@@ -271,6 +292,8 @@ FILES = (
     page("/files/{shared_file}", c.SHARED_FILE, CONFIRMED | MEMBERS_TOKEN),
     page("/files/{endorsed_file}", c.ENDORSED_FILE, PUBLIC_FILE_READERS),
     page("/files/{endorsed_file}/download", "handbook.pdf", CONFIRMED | BOARD_READERS),
+    page("/files/{replys_file}", c.REPLYS_FILE, CONFIRMED | MEMBERS_TOKEN),
+    page("/files/{hidden_replys_file}", c.HIDDEN_REPLYS_FILE, NOBODY),
     page("/files/{drafts_file}", c.DRAFTS_FILE, LEAD),
     page("/files/{agendas_file}", "A motion", CONFIRMED | MEMBERS_TOKEN),
     page("/files/{unposted_file}", "Unposted", LEAD),
@@ -286,7 +309,17 @@ FILES = (
     part("/files/add/item-{item}", 'type="file"', SECRETARY),
     upload("/files/add/update-{update}", "tents,40\n", "File saved: list.csv", only("group-member")),
     upload("/files/add/meeting-{next}", "tents,40\n", "File saved: list.csv", SECRETARY),
-    part("/updates/{update}", "/files/add/", only("group-member") | SECRETARY),
+    part("/updates/{update}", "/files/add/update-", only("group-member") | SECRETARY),
+    part("/updates/{update}", c.REPLYS_FILE_NAME, CONFIRMED),
+    page("/files/add/remark-{reply}", c.REPLYS_FILE_NAME, CONFIRMED),
+    part("/files/add/remark-{reply}", 'type="file"', only("focal-point")),
+    part("/files/add/remark-{hidden_reply}", 'type="file"', NOBODY),
+    part("/files/add/remark-{hidden_reply}", c.HIDDEN_REPLYS_FILE_NAME, NOBODY),
+    part("/updates/{update}", c.HIDDEN_REPLYS_FILE_NAME, NOBODY),
+    upload("/files/add/remark-{reply}", "tents,40\n", "File saved: list.csv", only("focal-point")),
+    form_with_file({"form": "reply update", "arg-update": "{update}", "field-text": "Noted."}, CONFIRMED),
+    form_with_file({"form": "add document", "arg-group": "training"}, IN_GROUP),
+    form_with_file({"form": "add document", "arg-group": "global-meeting"}, SECRETARY),
 )
 
 CALENDARS = (
@@ -381,6 +414,10 @@ SECRETS = {
     c.SHARED_OUTPUT: MEMBERS,
     c.FILE_NAME: MEMBERS,
     c.FILE: MEMBERS,
+    c.REPLYS_FILE_NAME: MEMBERS,
+    c.REPLYS_FILE: MEMBERS,
+    c.HIDDEN_REPLYS_FILE_NAME: LEAD,  # she has sent it, so it is among her own data
+    c.HIDDEN_REPLYS_FILE: NOBODY,
     c.SHARED_FILE_NAME: MEMBERS,
     c.SHARED_FILE: MEMBERS,
     c.DRAFTS_FILE_NAME: LEAD,

@@ -398,8 +398,8 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "detach-files": {"-": Row((), EVERYONE)},
         "offer-files": {"-": Row((), EVERYONE)},
         "add-file": {"own": Row((f"update:{world.update}",), frozenset({"person"}))},
-        "delete-file": {"-": Row(("1",), CONFIRMED | {"secretary"})},  # the file's update decides
-        "remove file": {"-": Row(("1", "It shows a person."), frozenset({"secretary"}))},
+        "delete-file": {"own": Row((str(world.file),), frozenset({"person"}))},
+        "remove file": {"-": Row((str(world.file), "It shows a person."), frozenset({"secretary"}))},
         "reword": {"own": Row((str(world.remark), "Who pays for it?"), frozenset({"person"}))},
         "unsay": {"own": Row((str(world.remark),), frozenset({"person"}))},
         "hide": {

@@ -209,6 +209,8 @@ class WebWorld:
         self._post("update", "group-member", f"update training #1 {contents.UPDATE}")
         hidden = self._post("hidden_update", "group-member", f"update training {contents.HIDDEN_UPDATE}")
         self._say("lead", f"hide update {hidden} It names a person.")
+        self._reply("reply", "My comments are attached.")
+        self._say("lead", f"hide {self._reply('hidden_reply', 'Here are the drivers.')} It names people.")
         self._post("report", "secretary", f"report procurement needs help: {contents.REPORT}")
         self._keep_report_draft()
         self._say("group-member", f"askgroup training “{contents.POLL}?” Rice, Beans")
@@ -221,8 +223,16 @@ class WebWorld:
 
     def _add_files(self) -> None:
         update = f"update:{self.places['update']}"
+        reply, hidden_reply = (f"remark:{self.places[place]}" for place in ("reply", "hidden_reply"))
         for place, subject, name, text in (
             ("file", update, contents.FILE_NAME, contents.FILE),
+            ("replys_file", reply, contents.REPLYS_FILE_NAME, contents.REPLYS_FILE),
+            (
+                "hidden_replys_file",
+                hidden_reply,
+                contents.HIDDEN_REPLYS_FILE_NAME,
+                contents.HIDDEN_REPLYS_FILE,
+            ),
             ("removed_file", update, "removed.pdf", "Removed"),
             (
                 "drafts_file",
@@ -350,6 +360,14 @@ class WebWorld:
         self.office.now += timedelta(minutes=30)
         self._say(role, words)
         number = self.office.do(lambda tx: tx.updates.list_latest(None, 1)[0].id)
+        self.places[place] = str(number)
+        return number
+
+    def _reply(self, place: str, words: str) -> int:
+        """Lets the focal point reply to the update."""
+        update = int(self.places["update"])
+        self._say("focal-point", f"reply update {update} {words}")
+        number = self.office.do(lambda tx: tx.remarks.of_update(update)[-1].id)
         self.places[place] = str(number)
         return number
 
