@@ -47,7 +47,9 @@ def build_unsent_answer(tx: Transaction, submitted_form: Mapping[str, str], visi
     if unsent_forms.TRUNCATED_FIELD in submitted_form or truncated_form != submitted_form:
         card = card.add_notes(render_truncation_notice(l10n))
     if unsent_forms.LOST_FILES_FIELD in submitted_form:
-        card = card.add_notes(l10n.text("Your files were not saved. Add them again.", Style.NOTICE))
+        card = card.add_notes(
+            l10n.text("Your files were not saved. You can add them after submitting.", Style.NOTICE)
+        )
     if "text" in truncated_form:
         return Answer(Reply(card), typed_line=truncated_form["text"])
     command, args = forms.parse_form(truncated_form)

@@ -25,6 +25,14 @@ BACKGROUND_DOWNLOAD_DELAY = timedelta(seconds=30)
 """How long the background job ignores a new download, so that the request can carry it out itself."""
 
 
+def require_file_storage(ctx: Context) -> None:
+    if not ctx.stores_files:
+        raise Refusal(
+            "File storage is turned off for this community.",
+            remedy="To share a file, include a link to it in your text.",
+        )
+
+
 def list_offered_files(ctx: Context) -> list[StoredFile]:
     """Returns the files of the request's message, and the sender's own that its button or form names."""
     carried_ids = parse_file_ids(ctx.request.args.by_name.get(FILE_IDS_FIELD, ""))[:MAX_CARRIED_FILE_IDS]

@@ -17,7 +17,7 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.endorsements import find_translation_file, list_endorsements
 from bot.facts.privacy import refuse_outsider
-from bot.files.attaching import attach_files, list_offered_ids
+from bot.files.attaching import attach_files, list_offered_ids, require_file_storage
 from bot.files.cards import upload_button
 from bot.groups.cards.privacy import render_common_note
 from bot.groups.cards.versions import ADD_TRANSLATION_COMMAND, name_translated_version
@@ -60,6 +60,7 @@ def _require_version(ctx: Context) -> tuple[Output, EndorsementSubject]:
         ).offer("Outputs", "outputs")
     ((output, subject),) = own_matches or matches
     _authorise(ctx, output)
+    require_file_storage(ctx)
     return output, subject
 
 
@@ -125,8 +126,6 @@ def attach_translation(ctx: Context, translation: Translation) -> None:
 def add_translation(ctx: Context) -> Reply:
     """Adds the file of the sender's message. Without one, it leads to the upload page."""
     output, subject = _require_version(ctx)
-    if not ctx.stores_files:
-        raise Refusal("File storage is turned off for this community.")
     translation = Translation(output.id, subject.version, _read_language(ctx))
     title = require_missing_translation(ctx, translation)
     l10n = ctx.l10n

@@ -8,7 +8,7 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, format_form_title, format_submit_label
 from bot.commands.params import GROUP_PARAM
-from bot.commands.proposals import AGREEMENT_FIELD, MustAsk, Proposal
+from bot.commands.proposals import AGREEMENT_FIELD, OPEN_FORM_FIELD, MustAsk, Proposal
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group
@@ -18,7 +18,7 @@ from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_text
 from bot.facts.privacy import is_hidden, refuse_outsider
-from bot.files.attaching import list_offered_files, list_offered_ids
+from bot.files.attaching import list_offered_files, list_offered_ids, require_file_storage
 from bot.groups import publishing
 from bot.groups.announcing import add_announcement, deliver_announcement
 from bot.groups.cards.privacy import render_outsider_note
@@ -27,7 +27,7 @@ from bot.groups.commands.new_update import show_posted_update
 from bot.groups.destinations import find_usual_group, list_sender_groups, require_postable_group
 from bot.home.cards import documents as cards
 from bot.home.documents import Document, list_documents
-from bot.requests import Reply
+from bot.requests import Args, Reply
 from bot.views import Button, Form, Style
 
 router = Router()
@@ -62,6 +62,7 @@ def show_documents(ctx: Context) -> Reply:
     can_pin = ctx.may_run_group(group.id) and any(
         isinstance(entry, Document) and not entry.is_pinned for entry in entries
     )
+    form_args = Args.from_names({OPEN_FORM_FIELD: "yes"}).to_button()  # even if only one file can be pinned
     return ctx.show(
         cards.name_list(tx, group, l10n),
         *(cards.render_entry(tx, entry, l10n, ctx.url, ctx.member.zone) for entry in shown),
@@ -69,7 +70,7 @@ def show_documents(ctx: Context) -> Reply:
         render_outsider_note(tx, group, l10n) if is_hidden(tx, group) else None,
         cards.page_button(all_label, group) if len(entries) > len(shown) else None,
         cards.page_button(l10n.words("Add a document"), group) if can_add else None,
-        ctx.button("Pin a file", PIN_COMMAND, form=True) if can_pin else None,
+        ctx.button("Pin a file", PIN_COMMAND, *form_args, form=True) if can_pin else None,
         *(() if ctx.optional_group() else _offer_other_lists(ctx, group)),
     )
 
@@ -126,6 +127,7 @@ def _require_can_add(ctx: Context) -> None:
         require_can_announce(ctx, group)
     else:
         raise NotAllowed("Only the secretariat can add to the community’s documents.")
+    require_file_storage(ctx)
 
 
 @router.command(
@@ -150,11 +152,6 @@ def add_document(ctx: Context) -> Reply:
     """Posts an update with the request's files. For the community it posts an announcement."""
     group = ctx.group()
     l10n = ctx.l10n
-    if not ctx.stores_files:
-        raise Refusal(
-            "File storage is turned off for this community.",
-            remedy="To share a file, include a link to it in your text.",
-        )
     files = list_offered_files(ctx)
     if not files:
         upload = replace(cards.page_button(l10n.words("Add a document"), group), style=Style.PRIMARY)
@@ -254,7 +251,7 @@ def _authorise_pinning(ctx: Context, group: Group) -> None:
 
 
 _PIN_PARAMS = (
-    Param("file", Takes.LINE, "File", options=_list_pin_options, key=True, comes_from="documents"),
+    Param("file", Takes.LINE, "File", options=_list_pin_options, comes_from="documents"),
     replace(
         GROUP_PARAM, optional=True, keyword="in", is_preposition=True, typed_only=True, takes_everybody=True
     ),

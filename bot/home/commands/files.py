@@ -28,7 +28,13 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.questions import NEVER_MIND_BUTTON
-from bot.files.attaching import attach_offered_files, build_file_id_args, list_offered_files, list_offered_ids
+from bot.files.attaching import (
+    attach_offered_files,
+    build_file_id_args,
+    list_offered_files,
+    list_offered_ids,
+    require_file_storage,
+)
 from bot.files.cards import join_file_names, render_file_links, render_files
 from bot.files.corrected_files import KEEP_BOTH_FIELD, REPLACE_FILE_COMMAND, attach_as_correction
 from bot.files.removal import remove_from_subject
@@ -103,11 +109,7 @@ def add_file(ctx: Context) -> Reply:
     Without a file, it only shows the subject's title and its files. The upload page uses that when it opens.
     """
     subject, title = _find_subject(ctx)
-    if not ctx.stores_files:
-        raise Refusal(
-            "File storage is turned off for this community.",
-            remedy="To share a file, include a link to it in your text.",
-        )
+    require_file_storage(ctx)
     if not list_offered_ids(ctx):
         return ctx.show(title, *render_files(ctx.tx.files.list_attached(subject), ctx.l10n, ctx.url))
     kind, number = split_key(subject)

@@ -172,7 +172,7 @@ def test_a_signed_out_sender_keeps_the_text_and_learns_that_the_files_are_lost(f
     page = file_site.sign_in(author, AUTHOR)
 
     assert NEWS in page.text
-    assert "Your files were not saved. Add them again." in page.text
+    assert "Your files were not saved. You can add them after submitting." in page.text
     assert (list_new_updates(file_site), list_names(file_site)) == ([], [])
     receipt = author.press(page, "Send")
     assert [one.text for one in list_new_updates(file_site)] == [NEWS]
