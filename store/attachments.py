@@ -23,15 +23,13 @@ class Attachments(Subject):
 
         `group_id` leaves out those of other groups' updates and votes, and `file_ids` those of other files.
         """
-        query = _select_shown()
-        if group_id is not None:
-            query = query.where(or_(_GROUP_ID.is_(None), _GROUP_ID.in_([group_id])))
+        query = _select_shown(group_id)
         if file_ids is not None:
             query = query.where(attachments.c.file_id.in_(file_ids))
         return self._list(_read_attachment, query)
 
 
-def _select_shown() -> Select[*tuple[Any, ...]]:
+def _select_shown(group_id: int | None) -> Select[*tuple[Any, ...]]:
     reply_id = select_subject_id(Key.REMARK)
     update_id = select_subject_id(Key.UPDATE)
     is_shown_reply = remarks.c.withdrawn_at.is_(None), remarks.c.hidden == "", remarks.c.text != ""
@@ -44,7 +42,7 @@ def _select_shown() -> Select[*tuple[Any, ...]]:
         .outerjoin(agenda_items, agenda_items.c.id == select_subject_id(Key.ITEM))
     )
     needs_no_update = and_(reply_id.is_(None), update_id.is_(None))
-    return (
+    query = (
         select(
             files,
             attachments.c.subject,
@@ -57,6 +55,7 @@ def _select_shown() -> Select[*tuple[Any, ...]]:
         .select_from(joined)
         .where(files.c.state == FileState.KEPT, or_(updates.c.id.is_not(None), needs_no_update))
     )
+    return query if group_id is None else query.where(or_(_GROUP_ID.is_(None), _GROUP_ID.in_([group_id])))
 
 
 def _read_attachment(row: Any) -> Attachment:  # noqa: ANN401 - a row

@@ -32,7 +32,6 @@ from bot.domain.files import (
 from bot.ports import Transaction
 from bot.ports.files import FileNotKept
 from bot.ports.viewed_store import viewed_by
-from bot.ports.viewers import EVERYTHING
 from bot.requests import FILE_IDS_FIELD
 
 MAX_BODY_BYTES = MAX_ATTACHED_FILES * MAX_FILE_BYTES + forms.MAX_FORM_BYTES
@@ -60,7 +59,7 @@ async def read_form_with_files(
                 has_room = sum(other.is_kept for other in files) < MAX_ATTACHED_FILES
                 problem = await _save(site, file, body) if has_room else FileProblem.TOO_MANY
                 settle = partial(_settle, file.id, problem, _format_origin(fields))
-                files.append(await site.store.run(viewed_by(EVERYTHING, settle)))
+                files.append(await site.store.run(viewed_by(visit.viewer, settle)))
             elif part.filename:
                 fields[LOST_FILES_FIELD] = "yes"
     except BaseException:
