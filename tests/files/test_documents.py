@@ -95,7 +95,7 @@ def test_an_output_shows_its_current_and_its_endorsed_version(club: FileClub) ->
     preview = club.sends("Jo", "output woodwork “Storage standard”", make_files("second.pdf"))
     press(club, "Jo", preview, "Publish new version")
 
-    assert list_lines(club) == ["Storage standard: version 2 · version 1, endorsed"]
+    assert list_lines(club) == ["Storage standard: version 2, not endorsed · version 1, endorsed"]
     assert list_links(club.chats("Lee", "documents")) == ["http://x.test/files/2", "http://x.test/files/1"]
 
 

@@ -18,6 +18,7 @@ from bot.domain.policy import Actor
 from bot.domain.votes.endorsements import Endorsement, EndorsementSubject
 from bot.facts.endorsements import list_endorsements, map_translation_files
 from bot.facts.meetings import read_meeting
+from bot.facts.usage import uses_mandates
 from bot.groups.cards.versions import name_translated_version
 from bot.home.documents import Document, list_documents
 from bot.minutes.cards.minutes import name_minutes
@@ -132,12 +133,19 @@ def _render_output(tx: Transaction, listed: ListedOutput, l10n: Localizer, url: 
     for subject, endorsement in listed.endorsements.items():
         label = l10n.words("version {version}", version=subject.version)
         version = Link(label, find_reading_url(tx, subject, url) or f"{url}/outputs/{output.id}")
-        facts.append(
-            l10n.say("{version}, endorsed", version=version) if endorsement.is_endorsed else (version,)
-        )
+        facts.append(_add_endorsement(tx, version, endorsement, l10n, url))
         translations = map_translation_files(tx, output, subject.version).items()
         facts += [(Link(name_translation(code, l10n), f"{url}{file.path}"),) for code, file in translations]
     return l10n.paragraph(Strong(f"{output.title}{l10n.words(': ')}".strip()), " ", *join_facts(*facts))
+
+
+def _add_endorsement(
+    tx: Transaction, version: Link, endorsement: Endorsement, l10n: Localizer, url: str
+) -> Spans:
+    """Says whether a version is endorsed, with a link to that vote, unless the community endorses nothing."""
+    if endorsement.is_endorsed:
+        return version, ", ", Link(l10n.words("endorsed"), f"{url}/votes/{expect(endorsement.vote).id}")
+    return (version, ", ", l10n.words("not endorsed")) if uses_mandates(tx) else (version,)
 
 
 def name_owner(tx: Transaction, group: Group, l10n: Localizer) -> str:

@@ -45,7 +45,7 @@ MAX_FILES_IN_MENU = 50
     "documents",
     Action.SEE,
     effect=Effect.READS,
-    summary="See the files and outputs of a group or of the community",
+    summary="See the documents of a group or of the community",
     example="documents {group}",
     params=(replace(GROUP_PARAM, optional=True, takes_everybody=True),),
     admits_outsiders=True,
