@@ -70,7 +70,7 @@ def test_only_the_file_of_the_endorsed_version_is_endorsed(world: Endorsing) -> 
     assert not world.run(lambda tx: is_endorsed_file(tx, first))
 
     world.decides("on 1")
-    world.says("lead", "output training “The first 72 hours”")
+    world.confirms("lead", "output training “The first 72 hours”")
     second = world.run(lambda tx: attach_file(tx, "output:1:2", b"second"))
 
     endorsed = world.run(lambda tx: [file for file in (first, second, other) if is_endorsed_file(tx, file)])
@@ -203,7 +203,7 @@ def test_only_a_public_board_makes_the_preview_warn(planned: Timely) -> None:
 
 def test_only_the_latest_version_has_the_number_of_its_output(world: Endorsing) -> None:
     world.decides("on 1")
-    world.says("lead", "output training “The first 72 hours”")
+    world.confirms("lead", "output training “The first 72 hours”")
 
     listed = world.run(lambda tx: render_output(tx, expect(tx.outputs.get(1)), WORDS("en"), ""))
 

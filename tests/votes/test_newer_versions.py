@@ -93,7 +93,7 @@ def test_the_leads_are_asked_and_the_secretariat_has_a_task(planned: Timely) -> 
 
 
 def test_publishing_on_the_web_offers_to_switch_or_keep_the_version(planned: Timely) -> None:
-    answer = planned.reads("Ana", f"output training “{TITLE}”")
+    answer = planned.reads("Ana", f"output training “{TITLE}”", is_sure=True)
 
     assert "[switch-version 1 2] [keep-version 1 2]" in answer
 
@@ -133,7 +133,7 @@ def test_a_typed_question_keeps_its_words_and_gets_the_new_number_and_link(publi
     publishers.says("Ana", "translate 1 fr “Approuver la version 1 pour 1 an ?”")
     item = get_item(publishers)
     publishers.do(lambda tx: tx.agenda.change(item.id, title="The kit, v1"))
-    publishers.says("Ana", "output training “Kit v1” https://example.org/new")
+    publishers.confirms("Ana", "output training “Kit v1” https://example.org/new")
 
     publishers.says("Ana", "switch-version 1")
 

@@ -29,7 +29,10 @@ def found_group(office: Timely) -> None:
 
 
 def publish(office: Timely, link: str = "", name: str = "Ana") -> Card:
-    return office.chats(name, f"output training “{TITLE}” {link}")
+    """Publishes the next version. From the second on, that takes a press in its preview."""
+    card = office.chats(name, f"output training “{TITLE}” {link}")
+    is_preview = card.title == "Publish a new version?"
+    return office.presses(name, card, "Publish new version") if is_preview else card
 
 
 def hand_in(office: Timely, preview: Card) -> None:

@@ -395,7 +395,7 @@ def test_a_lead_adds_the_file_of_a_version_once(file_site: Website) -> None:
         assert "fleet.pdf" in lead.get(path).text
         assert page not in find_offers(lead.get(path))
         assert "fleet.pdf" not in file_site.visitor().get(path).text
-    assert "Withdraw" not in lead.get("/updates/8").text
+    assert "Withdraw version 1" in lead.get("/updates/8").text
 
 
 def test_a_lead_adds_the_one_file_of_a_version_from_the_outputs_page(file_site: Website) -> None:

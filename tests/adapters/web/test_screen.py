@@ -65,7 +65,8 @@ def test_the_screen_names_the_version_and_says_that_a_newer_one_exists(hall: Web
     chair = hall.member("Helena Brandt")
     assert "“The first 72 hours”? (version 1)" in chair.get(SCREEN).text.replace(" ?", "?")
 
-    hall.member("Aïssa Moussa").says("output training “The first 72 hours”")
+    lead = hall.member("Aïssa Moussa")
+    lead.press(lead.says("output training “The first 72 hours”"), "Publier la version")
 
     assert "This vote is on version 1, but version 2 is now available." in chair.get(SCREEN).text
     assert "une version plus récente existe" in hall.member("Aïssa Moussa").get(PAGE).text
