@@ -79,7 +79,6 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
     (vote,) = (await seed_slack(url, folder, voters, 1)).votes
     authors, files = await _prepare(url, voters, stored)
     contents = [make_pdf(f"Upload {number}", size=MAX_FILE_BYTES) for number in range(uploads)]
-    photo_contents = [_make_photo(*size) for size in PHOTO_SIZES]
 
     with reserve_core() as core:
         async with Sink(TEAM) as sink:
@@ -99,10 +98,7 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
                 backing_up = asyncio.create_task(_run_command(folder, settings, "backup", BACKUP))
                 during_backup = await hall.vote_during(backing_up)
                 withdrawal = await hall.vote_during(hall.withdraw(authors[0], stored, url))
-                await hall.upload(authors[-1], make_png(4000, 4000))
-                with_picture = server.read_memory("VmHWM")
-                photos = await hall.vote_during(*map(hall.upload, authors[-3:-1], photo_contents))
-                with_photos = server.read_memory("VmHWM")
+                pictures = await _measure_pictures(hall, authors[-1], name)
     restoring = await _run_command(folder, settings, "restore", BACKUP, "--replace")
     kept = uploads + max(stored - MAX_ATTACHED_FILES, 0)  # the withdrawal survives the restore
     require(count_rows(url, "attachments") == kept, "restored files are missing")
@@ -114,18 +110,28 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
         Figure(heading, "ballots in that time", [transfers.ballots]),
         Figure(heading, "until the last file has arrived, s", [transfers.seconds]),
         Figure(heading, "memory at the peak, MB", [memory], at_most=MEGABYTES),
-        Figure(heading, "the same after a PNG of 16 megapixels, MB", [with_picture], at_most=MEGABYTES),
-        Figure(
-            heading, "the same after photos of 12 and 50 megapixels, MB", [with_photos], at_most=MEGABYTES
-        ),
-        Figure(heading, "slowest ballot while those photos are stored, s", [photos.slowest], at_most=1),
-        Figure(heading, "until both photos are stored, s", [photos.seconds]),
         Figure(heading, "load of the machine then", [transfers.load]),
         Figure(full, "memory of a backup, MB", [backing_up.result()], at_most=MEGABYTES),
         Figure(full, "time of a backup, s", [during_backup.seconds]),
         Figure(full, "slowest ballot during the backup, s", [during_backup.slowest], at_most=1),
         Figure(full, "slowest ballot while five files are deleted, s", [withdrawal.slowest], at_most=1),
         Figure(full, "memory of a restore, MB", [restoring], at_most=MEGABYTES),
+        *pictures,
+    ]
+
+
+async def _measure_pictures(hall: Hall, author: Author, name: str) -> list[Figure]:
+    photos = [_make_photo(*size) for size in PHOTO_SIZES]
+    voting = await hall.vote_during(*(hall.upload(author, photo) for photo in photos))
+    with_photos = hall.server.read_memory("VmHWM")
+    await hall.upload(author, make_png(4000, 4000))
+    with_png = hall.server.read_memory("VmHWM")
+    heading = f"Then a member uploads photos of 12 and 50 megapixels, on {name}"
+    return [
+        Figure(heading, "slowest answer to a ballot, s", [voting.slowest], at_most=1),
+        Figure(heading, "until both are stored, s", [voting.seconds]),
+        Figure(heading, "memory at the peak, MB", [with_photos], at_most=MEGABYTES),
+        Figure(heading, "the same after a PNG of 16 megapixels, MB", [with_png], at_most=MEGABYTES),
     ]
 
 
