@@ -3,13 +3,16 @@
 A small file can contain a huge picture. The limits here keep the memory for decoding one near 100 MB.
 """
 
+import errno
 import os
 import warnings
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from io import BytesIO
 from math import ceil, floor, sqrt
+from tempfile import TemporaryFile
 from typing import IO
 
 from PIL import ExifTags, Image, ImageOps, PngImagePlugin
@@ -35,7 +38,7 @@ MIN_SCALED_PIXELS = 2 * MEGAPIXEL
 """Scaling a picture down leaves at least this many."""
 RESAMPLED_PIXELS = 3 * MEGAPIXEL
 """The size for a picture that its decoder has not made small enough."""
-STRIP_ROWS = 32
+STRIP_ROWS = 16
 """How many rows of a copy are made at a time."""
 LANCZOS_RADIUS = 3
 """How many pixels around it, counted in the copy, contribute to a resampled pixel."""
@@ -83,12 +86,15 @@ class RewrittenPicture:
 def rewrite_picture(file: IO[bytes], kind: FileType) -> RewrittenPicture:
     """Returns the picture as it is stored, or raises `FileNotKept`. An animation keeps its first frame."""
     try:
-        picture, is_scaled_down = _read_picture(file, kind)
+        with TemporaryFile() as scratch:
+            picture, is_scaled_down = _read_picture(file, kind, scratch)
     except FileNotKept:
         raise
     except Image.DecompressionBombError, Image.DecompressionBombWarning:
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS) from None
     except Exception as error:  # Pillow's readers raise many kinds
+        if isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT):
+            raise
         raise FileNotKept(FileProblem.DAMAGED) from error
     is_lossless = kind is PNG
     whole = _encode_within_limit(picture, MAX_STORED_BYTES, is_lossless=is_lossless)
@@ -123,10 +129,11 @@ def _flatten(picture: Image.Image) -> Image.Image:
     return opaque
 
 
-def _read_picture(file: IO[bytes], kind: FileType) -> tuple[Image.Image, bool]:
+def _read_picture(file: IO[bytes], kind: FileType, scratch: IO[bytes]) -> tuple[Image.Image, bool]:
     """Returns an upright copy without the original's metadata, and whether it is scaled down.
 
-    A large picture is scaled by its area, so that a long screenshot keeps a readable width.
+    A large picture is scaled by its area, so that a long screenshot keeps a readable width. The copy's pixels
+    pass through the empty file `scratch`, so that they are never in memory together with the original's.
     """
     file.seek(0)
     original = _open_jpeg(file) if kind is JPEG else Image.open(file, formats=("PNG", "WEBP"))
@@ -140,13 +147,15 @@ def _read_picture(file: IO[bytes], kind: FileType) -> tuple[Image.Image, bool]:
     if original.width * original.height > MAX_DECODED_PIXELS:  # a lossless JPEG keeps its size
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS)
     needs_resampling = original.width * original.height > MAX_STORED_PIXELS
-    picture = _copy(
-        original, _scale_to_area(original, RESAMPLED_PIXELS) if needs_resampling else original.size
-    )
+    size = _scale_to_area(original, RESAMPLED_PIXELS) if needs_resampling else original.size
+    mode = "RGBA" if original.has_transparency_data else "RGB"
+    scratch.writelines(_list_strips(original, mode, size))
     orientation = 1  # upright
     with suppress(SyntaxError, ValueError, OSError):  # broken metadata does not spoil a picture
         orientation = original.getexif().get(ExifTags.Base.Orientation, orientation)
-    del original  # frees its memory before the next copy is made
+    del original  # frees its memory before the copy is made
+    scratch.seek(0)
+    picture = Image.frombytes(mode, size, scratch.read())
     picture.getexif()[ExifTags.Base.Orientation] = orientation
     ImageOps.exif_transpose(picture, in_place=True)
     return picture, is_too_large
@@ -188,24 +197,22 @@ def _scale_to_area(picture: Image.Image, pixels: int) -> tuple[int, int]:
     return ceil(picture.width * scale), ceil(picture.height * scale)
 
 
-def _copy(original: Image.Image, size: tuple[int, int]) -> Image.Image:
-    """Returns the pixels in RGB or RGBA, resampled to this size.
+def _list_strips(original: Image.Image, mode: str, size: tuple[int, int]) -> Iterator[bytes]:
+    """Yields the pixels in this mode and size, from the top down.
 
     It works on one strip at a time, because converting or resampling the whole picture takes further copies.
     """
-    copy = Image.new("RGBA" if original.has_transparency_data else "RGB", size)
-    scale = original.height / copy.height
-    for top in range(0, copy.height, STRIP_ROWS):
-        bottom = min(top + STRIP_ROWS, copy.height)
+    width, height = size
+    scale = original.height / height
+    for top in range(0, height, STRIP_ROWS):
+        bottom = min(top + STRIP_ROWS, height)
         first_row = max(floor((top - LANCZOS_RADIUS) * scale), 0)
         end_row = min(ceil((bottom + LANCZOS_RADIUS) * scale), original.height)
         strip = original.crop((0, first_row, original.width, end_row))
         if strip.mode.startswith("I"):  # a conversion would clip 16-bit values instead of scaling them
             strip = strip.convert("I").point(lambda value: value / 257)  # 65535 becomes 255
         box = (0, top * scale - first_row, strip.width, min(bottom * scale - first_row, strip.height))
-        resized = strip.convert(copy.mode).resize((copy.width, bottom - top), Image.Resampling.LANCZOS, box)
-        copy.paste(resized, (0, top))
-    return copy
+        yield strip.convert(mode).resize((width, bottom - top), Image.Resampling.LANCZOS, box).tobytes()
 
 
 def _encode(picture: Image.Image, file_format: str, **options: int) -> bytes:
