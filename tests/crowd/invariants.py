@@ -17,6 +17,7 @@ from functools import partial
 from itertools import combinations, product
 from typing import TYPE_CHECKING
 
+from adapters.web.render import FORM_WITH_FILES_PATH
 from bot.domain.profiles import Secrecy
 from bot.domain.prompts.daytime import find_next_within_hours
 from bot.domain.votes.stamps import parse_vote_number
@@ -206,7 +207,9 @@ def every_word_is_stored_or_shown_back(judge: Judge, act: Act) -> Found:
 
 @invariant(4, ON_ACT)
 def a_text_from_an_ended_session_can_still_be_sent(_judge: Judge, act: Act) -> Found:
-    is_returned = (act.screen.path, act.screen.status) == ("/chat", 403) and act.touched
+    is_returned = (
+        act.screen.path in ("/chat", FORM_WITH_FILES_PATH) and act.screen.status == 403 and act.touched
+    )
     if is_returned and (lost := act.places - find_places(act.screen.offers)):
         yield f"cannot be sent again: {act.offer.command}", f"Only shown: {sorted(lost)}"
 

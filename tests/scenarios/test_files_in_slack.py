@@ -118,18 +118,13 @@ def test_without_the_scope_a_file_stays_a_link_until_the_app_is_installed_again(
     told(circle.slack, "File saved: guide.pdf")
 
 
-def test_nothing_is_downloaded_from_a_stranger_or_for_a_reply(stage: Town, circle: Circle) -> None:
+@pytest.mark.usefixtures("circle")
+def test_nothing_is_downloaded_from_a_stranger(stage: Town) -> None:
     stranger = stage.newcomer("slack", team=OTHER_TEAM)
-    circle.web.says(f"update {GROUP}: {TENTS}")
-    update = await_thread(stage)
 
     post(stranger, upload(stranger), channel=OTHER_CHANNEL)
-    circle.slack.client.talk(
-        circle.slack.user, CHANNEL, "Ours too", thread=update, files=[upload(circle.slack)]
-    )
 
     until(stranger.private)
-    until(lambda: circle.in_teams("guide.pdf"))
     stage.later(seconds=60)
     stage.lets_bot_look()
     assert stage.slack.downloads.started == []
@@ -185,7 +180,7 @@ def test_a_late_file_joins_the_preview_of_its_message(stage: Town, circle: Circl
     await_answer(author, "File saved: guide.pdf.")
 
 
-def test_a_late_file_of_a_reply_stays_a_link(stage: Town, circle: Circle) -> None:
+def test_a_late_file_of_a_reply_is_stored(stage: Town, circle: Circle) -> None:
     author = circle.slack
     circle.web.says(f"update {GROUP}: {TENTS}")
     update = await_thread(stage)
@@ -196,9 +191,8 @@ def test_a_late_file_of_a_reply_stays_a_link(stage: Town, circle: Circle) -> Non
     )
 
     until(lambda: circle.in_teams("guide.pdf"))
-    stage.rests()
-    assert not any("guide.pdf" in slack.text_of(answer) for answer in author.private())
-    assert stage.slack.downloads.started == []
+    told(author, "File saved: guide.pdf")
+    assert list(read_kept(stage)) == ["guide.pdf"]
 
 
 def test_the_text_does_not_wait_for_its_file_and_a_repeated_event_or_an_edit_copies_nothing_again(

@@ -60,9 +60,9 @@ def test_a_document_that_cannot_be_downloaded_stays_a_link(stage: Town, circle: 
     receipt = circle.teams.writes(f"update {GROUP}: {TENTS}", activity={"attachments": [document]})
 
     assert (
-        "guide.pdf was not saved because the download failed. The file is shared as a link instead."
-        in receipt
-    )
+        "guide.pdf was not saved because Teams does not hand documents over to Plenary. "
+        "Use “Add a file” to upload it in your browser. The file is shared as a link instead."
+    ) in receipt
     stage.await_in_channel("📎 guide.pdf · contoso-my.sharepoint.com")
     assert "tempauth" not in stage.server.log_text()
 

@@ -5,17 +5,15 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest
-from sqlalchemy import text, update
 
 from bot.domain.meetings.attendance import Presence
 from bot.facts.meetings import read_meeting
 from bot.facts.participants import list_participants
 from bot.facts.votes import read_vote
 from bot.requests import split_command
-from store.engine import migrating
 from tests.meetings.noting import read_answer
 from tests.rigs.makers import Makers
-from tests.store.scene import connect
+from tests.store.engine.repeated_migrations import migrate_again
 
 MARKED = dict.fromkeys(("Sam", "Ana", "Ben"), Presence.IN)
 
@@ -24,17 +22,6 @@ MARKED = dict.fromkeys(("Sam", "Ana", "Ben"), Presence.IN)
 def club(tmp_path: Path, database_url: str) -> Iterator[Makers]:
     with Makers(tmp_path, url=database_url) as makers:
         yield makers
-
-
-def migrate_again(club: Makers, revision: str, undo: str = "") -> None:
-    """Runs one migration on the club's data, after a statement that removes what it adds to the schema."""
-    set_revision = update(migrating.REVISION_TABLE)
-    with connect(club.url) as connection:
-        if undo:
-            connection.execute(text(undo))
-        connection.execute(set_revision.values(version_num=f"{int(revision) - 1:04}"))
-        migrating.create_schema(connection, revision)
-        connection.execute(set_revision.values(version_num=migrating.HEAD_REVISION))
 
 
 def vote_without_checking_in(club: Makers, at: timedelta = timedelta(minutes=5)) -> None:

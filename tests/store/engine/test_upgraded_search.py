@@ -11,7 +11,7 @@ from store.schema.archive import archive
 from tests.meetings.noting import read_answer
 from tests.rigs.makers import Makers
 from tests.rigs.stored_files import attach_file
-from tests.store.engine.test_upgraded_meetings import migrate_again
+from tests.store.engine.repeated_migrations import migrate_again
 
 UNDO = "DELETE FROM archive WHERE kind IN ('reply', 'file', 'action')"
 
