@@ -371,3 +371,34 @@ def test_the_lists_have_exactly_the_files_that_the_reader_may_download(club: Fil
     assert list_names("Jo") == COMMON | {"woodwork-draft"}
     assert list_names("Kim") == COMMON | PRIVATE
     assert list_names("Max") == COMMON | PRIVATE | {"textiles-draft"}
+
+
+def test_the_files_of_an_earlier_version_say_what_they_are(club: FileClub) -> None:
+    club.sends("Jo", "output woodwork “Lathe guide”", make_files("guide.pdf"))
+    send(club, "Jo", "add translation “Lathe guide” French", "guide-fr.pdf")
+    send(club, "Jo", "output woodwork “Lathe guide”", "final.pdf")
+
+    assert list_lines(club) == [
+        "Lathe guide: version 2",
+        "📎 guide-fr.pdf · Lathe guide, version 1 (French translation) · Jo, 1 Sept",
+        "📎 guide.pdf · Lathe guide, version 1 · Jo, 1 Sept",
+    ]
+
+
+@pytest.mark.parametrize("line", ["reply 1", "reply 1 My tracked changes"])
+def test_a_file_with_the_number_of_an_update_is_proposed_as_a_reply(club: FileClub, line: str) -> None:
+    post(club, "Jo", "draft.pdf")
+
+    question = club.sends("Kim", line, make_files("comments.pdf"))
+    press(club, "Kim", question, "Post reply")
+
+    assert [file.name for file in club.list_files("remark:1")] == ["comments.pdf"]
+
+
+def test_a_file_without_words_can_become_a_document(club: FileClub) -> None:
+    question = club.sends("Kim", "", make_files("rota.pdf"))
+
+    form = as_form(press(club, "Kim", question, "Add a document").view)
+    club.fills_in("Kim", form, group="woodwork")
+
+    assert list_lines(club) == ["📎 rota.pdf · Kim, 1 Sept"]
