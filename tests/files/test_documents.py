@@ -96,7 +96,8 @@ def test_an_output_shows_its_current_and_its_endorsed_version(club: FileClub) ->
     press(club, "Jo", preview, "Publish new version")
 
     assert list_lines(club) == ["Storage standard: version 2, not endorsed · version 1, endorsed"]
-    assert list_links(club.chats("Lee", "documents")) == ["http://x.test/files/2", "http://x.test/files/1"]
+    paths = ("files/2", "files/1", "votes/1")
+    assert list_links(club.chats("Lee", "documents")) == [f"http://x.test/{path}" for path in paths]
 
 
 def test_chat_shows_six_lines_and_leads_to_the_page_for_more(club: FileClub) -> None:

@@ -305,7 +305,9 @@ def test_lists_and_search_show_a_version_once(club: FileClub) -> None:
         shown = club.chats("Kim", command)
         assert read_view(shown).count(NEWS) == 1, command
         assert "http://x.test/files/1" in repr(shown), command
-    assert read_view(club.chats("Kim", "search lathe guide")).count("Lathe guide") == 1
+    results = club.chats("Kim", "search lathe guide")
+    assert results.title == "2 results for “lathe guide”"
+    assert {"Lathe guide", "lathe-guide.pdf"} <= set(read_view(results).splitlines())
 
 
 def test_a_report_counts_a_version_as_an_output_and_links_to_its_file(club: FileClub) -> None:

@@ -180,7 +180,7 @@ def test_any_words_next_to_a_file_can_be_posted(club: FileClub, caption: str) ->
 def test_a_file_without_words_can_begin_an_update_or_join_the_last_one(club: FileClub) -> None:
     question = club.sends("Kim", "", PLAN)
     assert question.view.title == "Where do you want to share plan.pdf?"
-    assert [button.label for button in question.view.buttons] == ["Write an update"]
+    assert [button.label for button in question.view.buttons] == ["Write an update", "Add a document"]
     club.fills_in("Kim", press(club, "Kim", question, "Write an update").view, text=NEWS)
 
     added = press(club, "Kim", club.sends("Kim", "", {"list.xlsx": make_xlsx()}), "Add to my update")

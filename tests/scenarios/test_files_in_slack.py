@@ -191,7 +191,7 @@ def test_a_late_file_of_a_reply_is_stored(stage: Town, circle: Circle) -> None:
     )
 
     until(lambda: circle.in_teams("guide.pdf"))
-    told(author, "File saved: guide.pdf")
+    await_answer(author, "File saved: guide.pdf.")
     assert list(read_kept(stage)) == ["guide.pdf"]
 
 
