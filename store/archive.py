@@ -118,7 +118,7 @@ class Archive(Subject):
         return [Piece(PieceKind(row.kind), row.number) for row in rows]
 
     def list_file_ids(self, terms: Collection[Term]) -> Sequence[int]:
-        """Returns the ids of the files whose names match, whoever may download them."""
+        """Returns the ids of all files whose names match. The caller checks who may download them."""
         query = select(archive.c.number).where(
             archive.c.kind == PieceKind.FILE.value, self._match_words(terms)
         )
