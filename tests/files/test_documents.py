@@ -403,3 +403,15 @@ def test_a_file_without_words_can_become_a_document(club: FileClub) -> None:
     club.fills_in("Kim", form, group="woodwork")
 
     assert list_lines(club) == ["📎 rota.pdf · Kim, 1 Sept"]
+
+
+def test_editing_its_message_does_not_put_the_command_into_a_documents_text(club: FileClub) -> None:
+    message = club.write_message("Kim", "add document woodwork “Rota”", make_files("rota.pdf"))
+    club.replies(message)
+    before = club.do(lambda tx: expect(tx.updates.get(1)).text)
+    edit = club.write_message("Kim", "add document woodwork “New rota”", make_files("rota.pdf"))
+
+    answer = club.replies(replace(edit, origin=message.origin, is_edit=True))
+
+    assert club.do(lambda tx: expect(tx.updates.get(1)).text) == before
+    assert answer.view.title == "Editing your message had no effect"

@@ -23,6 +23,7 @@ from bot.facts.channels import find_thread_key
 from bot.facts.questions import find_question
 from bot.groups.cards.replies import REPLY_COMMAND
 from bot.groups.commands.thread_remarks import SHARE_MESSAGE_COMMAND, SHARE_REPLY_COMMAND
+from bot.home.commands.documents import ADD_DOCUMENT_COMMAND
 from bot.ports import Transaction
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
@@ -49,6 +50,8 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
     source = ctx.member.id, ctx.request.origin  # the author and the chat message
     if ctx.tx.updates.find_by_origin(*source) or ctx.tx.update_drafts.find_by_origin(*source):
         # The message has become an update or a preview, so its new text is one too, whatever it looks like.
+        if intent.command == ADD_DOCUMENT_COMMAND:  # the command's words are no part of the update
+            raise build_edit_refusal()
         if intent.command not in ("update", "preview-update"):
             intent = Intent("preview-update", Args.from_names({"text": typed}))
         return replace(intent, is_certain=True, alternatives=())
