@@ -9,6 +9,7 @@ find the rhythm. “Every other Thursday” is "eod", and “first Monday of the
     t  twice a          g  of the month         l  all, los           Y  any other unit
     w  weekly           u  until                s  on, the            a  and
     m  monthly          k  times, sessions      _  any other word     x  an unsupported rhythm
+    b  every weekday    y  every day
 """
 
 import re
@@ -35,6 +36,8 @@ _TOKEN_BY_WORD_CLASS = {
     "rhythm weekly": ("w", 1),
     "rhythm fortnightly": ("w", 2),
     "rhythm monthly": ("m", 0),
+    "rhythm weekdays": ("b", 0),
+    "rhythm daily": ("y", 0),
     "rhythm odd": ("x", 0),
     "rhythm fortnight": ("W", 2),
     "rhythm odd unit": ("Y", 0),
@@ -56,13 +59,13 @@ _TOKEN_BY_WORD_CLASS = {
 """The token's letter and number for each class of words in the vocabulary.
 
 A class is a named list of phrases in the locale files. "rhythm odd" has the unsupported rhythms, such as
-“daily”.
+“quarterly”.
 """
 _TOKEN_BY_UNIT = {1: ("Y", 0), 2: ("Y", 0), 3: ("D", 0), 4: ("W", 1), 5: ("M", 0)}
 """The token's letter and number for the vocabulary's units: minute, hour, day, week and month."""
 _DAYS_AS_WEEKS = {7: 1, 8: 1, 14: 2, 15: 2, 28: 4}
 """In French and Spanish, eight days are a week and fifteen a fortnight."""
-_MAX_TOKEN_WORDS = 4
+_MAX_TOKEN_WORDS = 5
 _MIN_WEEKDAY_LENGTH = len("lundi")
 """Shorter names of weekdays are abbreviations, which have no plural."""
 
@@ -80,7 +83,7 @@ _PATTERNS = (
     "e(?:[no]_|_[DWMdp])",  # with a typo: every two weks
     "n?t[DWMY]",  # twice a month
     f"l{_WEEKDAYS}|(?:da?)*p(?:a?s*[dp])*",  # Thursdays
-    "[wmx]",  # weekly, monthly, daily
+    "[wmbyx]",  # weekly, monthly, daily
 )
 """The phrases that describe a rhythm.
 
@@ -111,8 +114,8 @@ class Repetition:
     rhythms: tuple[Rhythm, ...]
     """The rhythms that the text can mean. Empty if it names none that Plenary supports.
 
-    A `Rhythm` repeats every 1, 2 or 4 weeks, or monthly on a weekday: `MONTHLY` is for example the second
-    Tuesday, and `MONTHLY_LAST` the last one.
+    A `Rhythm` repeats on weekdays, every 1, 2 or 4 weeks, or monthly on a weekday: `MONTHLY` is for example
+    the second Tuesday, and `MONTHLY_LAST` the last one.
     """
     weekday: int | None = None
     """The weekday that the text names, from 0 for Monday."""
@@ -195,7 +198,10 @@ def _interpret_tokens(tokens: Sequence[_Token]) -> Repetition:
     letters = {token.letter for token in tokens}
     weekdays = {token.number for token in tokens if token.letter in "dp"}
     ordinals = {token.number for token in tokens if token.letter == "r"}
-    has_unsupported_word = letters & {*"xtYh_"}  # “daily”, “twice a”, “year”, the “th” of “15th”, a typo
+    if letters - {*"sl"} in ({"b"}, {"y"}):  # “every day” may or may not include the weekend
+        return Repetition((Rhythm.WEEKDAYS,), is_clear="b" in letters)
+    # “quarterly”, “twice a”, “year”, the “th” of “15th”, a typo, or “daily” with further words
+    has_unsupported_word = letters & {*"xtYh_by"}
     if not tokens or has_unsupported_word or len(weekdays) > 1 or len(ordinals) > 1 or _FIFTH in ordinals:
         return Repetition(rhythms=())
     weekday = next(iter(weekdays), None)

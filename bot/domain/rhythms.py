@@ -4,7 +4,7 @@ A monthly rhythm keeps the weekday, and not the day of the month: it means “th
 Friday”. The first date decides which.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import date, timedelta
 from enum import StrEnum
 from itertools import count
@@ -17,6 +17,8 @@ _WEEK = timedelta(weeks=1)
 class Rhythm(StrEnum):
     """How often an event repeats. The values are stored, and buttons and forms send them."""
 
+    WEEKDAYS = "working-days"
+    """Every day outside the weekend. Polls and update requests can have it, but calls cannot."""
     WEEKLY = "1-week"
     FORTNIGHTLY = "2-weeks"
     FOUR_WEEKLY = "4-weeks"
@@ -25,7 +27,7 @@ class Rhythm(StrEnum):
 
     @property
     def is_monthly(self) -> bool:
-        return self not in WEEKS_BY_RHYTHM
+        return self in (Rhythm.MONTHLY, Rhythm.MONTHLY_LAST)
 
 
 WEEKS_BY_RHYTHM = {Rhythm.WEEKLY: 1, Rhythm.FORTNIGHTLY: 2, Rhythm.FOUR_WEEKLY: 4}
@@ -50,8 +52,11 @@ def fit_rhythm(rhythm: Rhythm, first: date) -> Rhythm:
     return Rhythm.MONTHLY_LAST if compute_weekday_ordinal(first, rhythm) == LAST_IN_MONTH else Rhythm.MONTHLY
 
 
-def iterate_days(rhythm: Rhythm, first: date) -> Iterator[date]:
-    """Yields the days of a rhythm from `first` on, without end."""
+def iterate_days(rhythm: Rhythm, first: date, weekend: Collection[int] = ()) -> Iterator[date]:
+    """Yields the days of a rhythm from `first` on, without end. Only `WEEKDAYS` leaves out the `weekend`."""
+    if rhythm is Rhythm.WEEKDAYS:
+        all_days = (first + timedelta(days=offset) for offset in count())
+        return (day for day in all_days if day.weekday() not in weekend)
     days = (first + weeks * _WEEK for weeks in count(0, WEEKS_BY_RHYTHM.get(rhythm, 1)))
     if not rhythm.is_monthly:
         return days

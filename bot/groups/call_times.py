@@ -54,13 +54,14 @@ from bot.requests import Args
 _HOUR_PATTERN = re.compile(r"\d:\d\d|^\D+\d+ ?(?:h|min)")
 """Matches a time of day (“15:00”) or a time from now (“in 2h”), but not “15h”, which could be either."""
 _DAY = timedelta(days=1)
+_CALL_RHYTHMS = tuple(rhythm for rhythm in Rhythm if rhythm is not Rhythm.WEEKDAYS)
 _MAX_TIME_WORDS = 12
 """The most words that are tried as the date and time in front of a topic."""
 
 
 def _list_rhythm_options(ctx: Context, first: date | None = None) -> list[tuple[str, str]]:
     """Returns the rhythms that can begin on the day `first`, as a form's options. None allows all."""
-    fitting = (rhythm for rhythm in Rhythm if first is None or fit_rhythm(rhythm, first) is rhythm)
+    fitting = (rhythm for rhythm in _CALL_RHYTHMS if first is None or fit_rhythm(rhythm, first) is rhythm)
     return [(rhythm.value, label_rhythm(rhythm, first, ctx.l10n)) for rhythm in fitting]
 
 
@@ -124,12 +125,18 @@ def read_call_time(ctx: Context, before: Call | None) -> CallTime:
     return replace(time, starts_at=starts_at, rhythm=rhythm, is_postponed=True)
 
 
+def _parse_call_repetition(ctx: Context, text: str) -> Repetition:
+    """Parses a rhythm, and leaves out the meanings that a call cannot have."""
+    repetition = parse_repetition(text, ctx.l10n.vocabulary)
+    return replace(repetition, rhythms=tuple(one for one in repetition.rhythms if one in _CALL_RHYTHMS))
+
+
 def _read_repetition(ctx: Context) -> Repetition | None:
     """Parses the `repeat` parameter; None for a single call. Refuses an unsupported or unclear value."""
     text = ctx.text("repeat")
     if text in ("", NO_REPETITION):
         return None
-    repetition = parse_repetition(text, ctx.l10n.vocabulary)
+    repetition = _parse_call_repetition(ctx, text)
     if repetition.has_end:
         refusal = Refusal(
             "A recurring call cannot have an end date.",
@@ -196,7 +203,7 @@ def _ask_whether_repeated(ctx: Context, topic: str) -> None:
         "Is this a recurring call? Its topic contains the words “{words}”.", words=rhythm_text or topic
     )
     _add_repeat_button(ctx, refusal, ctx.l10n.words("Once"), NO_REPETITION)
-    repetition = parse_repetition(rhythm_text, vocabulary)
+    repetition = _parse_call_repetition(ctx, rhythm_text)
     if repetition.rhythms:
         raise _add_rhythm_buttons(ctx, refusal, repetition)
     raise _add_form_button(ctx, refusal)
@@ -405,7 +412,7 @@ def prepare_call_inputs(
     default.
     """
     initial_values = {name: complete_url(text) if name == "link" else text for name, text in values.items()}
-    repetition = parse_repetition(values.get("repeat", ""), ctx.l10n.vocabulary)
+    repetition = _parse_call_repetition(ctx, values.get("repeat", ""))
     time = _try_reading_time(ctx, values, repetition, before)
     first_day = None
     if time:

@@ -7,13 +7,14 @@ scheduled time in their own time zone.
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
-from functools import cache, partial
+from functools import cache
+from itertools import islice
 
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.groups.news_schedules import RECENT_POST_WINDOW, NewsSchedule
 from bot.domain.instants import to_local
 from bot.domain.keys import join_key
-from bot.domain.prompts.prompts import Prompt
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Prompt
 from bot.groups.cards.news_schedules import ScheduledUpdateRequest
 from bot.groups.news_requests import UPDATE_REQUEST_KIND
 from bot.notifications.audience import choose_audience, list_recipients
@@ -21,14 +22,13 @@ from bot.ports import Transaction
 
 MAX_PLANNING_DELAY = timedelta(hours=12)
 """A request that could not be planned within this time is skipped, so downtime leaves no backlog."""
-SCHEDULED_REQUEST_LIFETIME = timedelta(days=4)
-"""Long enough to wait over a weekend for the reader's working hours, but over before the next request."""
 
 
 def list_scheduled_requests(tx: Transaction, *, late_by: timedelta = MAX_PLANNING_DELAY) -> Iterator[Prompt]:
-    """Yields each member's next request in each active group. It may be overdue by up to `late_by`.
+    """Yields each member's next two requests in each active group, in order.
 
-    Members who have posted recently are skipped later, when the message is rendered.
+    The first may be overdue by up to `late_by`. The second then says when to plan again. Members who have
+    posted recently are skipped later, when the message is rendered.
     """
     for schedule in tx.news_schedules.list_all():
         if tx.groups.get(schedule.group_id).state in ACTIVE_STATES:
@@ -36,7 +36,7 @@ def list_scheduled_requests(tx: Transaction, *, late_by: timedelta = MAX_PLANNIN
 
 
 def _list_requests(tx: Transaction, schedule: NewsSchedule, after: datetime) -> Iterator[Prompt]:
-    """Yields the first request after `after` for each member who can be reached and has not muted them."""
+    """Yields the two requests after `after` for each member who can be reached and has not muted them."""
     group_id = schedule.group_id
     joined_at = {membership.member_id: membership.since for membership in tx.memberships.of_group(group_id)}
     people = list_recipients(tx, joined_at.keys() - tx.news_schedules.list_muted_member_ids(group_id))
@@ -44,17 +44,25 @@ def _list_requests(tx: Transaction, schedule: NewsSchedule, after: datetime) -> 
     recent_request_times = tx.messages.map_times_since(
         (ScheduledUpdateRequest.name, UPDATE_REQUEST_KIND), group_id, tx.now - RECENT_POST_WINDOW
     )
-    # The due time depends only on the time zone, so it is calculated once per zone.
-    find_due_time = cache(partial(schedule.find_next, after))
+    start = max(after, schedule.set_at)
+
+    @cache  # many members share a time zone
+    def list_due_times(zone: str) -> list[datetime]:
+        return [*islice(schedule.timetable.iterate_times(start, zone), 2)]
+
     for recipient, reachability in choose_audience(tx, ScheduledUpdateRequest, people):
         member = recipient.member
-        due_at = find_due_time(member.zone)
-        cooldown_ends = (sent_at + RECENT_POST_WINDOW for sent_at in recent_request_times.get(member.id, ()))
-        # Skip a request that is due before the member joined, while they have snoozed reminders, or soon
-        # after another request.
-        earliest = max(joined_at[member.id], member.snoozed_until or due_at, *cooldown_ends)
-        if reachability.is_reachable and due_at >= earliest:
-            local_day = f"{to_local(due_at, member.zone):%F}"  # such as "2027-05-14"
-            key = join_key(ScheduledUpdateRequest.name, group_id, local_day, member.id)
-            deadline = due_at + SCHEDULED_REQUEST_LIFETIME
-            yield ScheduledUpdateRequest(group_id).to_prompt(key, member.id, due_at, deadline)
+        if not reachability.is_reachable:
+            continue
+        last_asked_at = max(recent_request_times.get(member.id, ()), default=BEGINNING_OF_TIME)
+        for due_at in list_due_times(member.zone):
+            # Skip a request that is due before the member joined, while they have snoozed reminders, or soon
+            # after another request.
+            is_early = due_at < max(joined_at[member.id], member.snoozed_until or due_at)
+            if is_early or last_asked_at > schedule.find_recent_start(due_at, member.zone):
+                continue
+            if send_at := schedule.find_send_time(due_at, member, tx.now):
+                local_day = f"{to_local(due_at, member.zone):%F}"  # such as "2027-05-14"
+                key = join_key(ScheduledUpdateRequest.name, group_id, local_day, member.id)
+                deadline = schedule.find_deadline(due_at, member.zone)
+                yield ScheduledUpdateRequest(group_id).to_prompt(key, member.id, send_at, deadline)

@@ -15,10 +15,10 @@ from datetime import timedelta
 from bot.commands.context import Context
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
-from bot.domain.groups.news_schedules import split_schedule
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action
+from bot.domain.schedules import split_schedule
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.questions import Question

@@ -10,6 +10,8 @@ from bot.domain.rhythms import Rhythm, iterate_days
 from tests.rigs.office import WORDS
 
 MEANT = {
+    Rhythm.WEEKDAYS: "every weekday | on weekdays | each working day | every Monday to Friday | "
+    "chaque jour ouvré | tous les jours de semaine | cada día laborable | todos los días hábiles",
     Rhythm.WEEKLY: "weekly | every week | once a week | each Thursday | on Thursdays | every 7 days | "
     "tous les jeudis | chaque semaine | hebdomadaire | los jueves | todas las semanas | cada ocho días",
     Rhythm.FORTNIGHTLY: "every two weeks | every other Thursday | fortnightly | bi-weekly | every 2nd week | "
@@ -22,10 +24,9 @@ MEANT = {
     Rhythm.MONTHLY_LAST: "every last Friday | le dernier vendredi du mois | el último viernes del mes",
 }
 REFUSED = (
-    "daily | every 3 weeks | every 2 or 3 weeks | twice a month | every other month | every weekday | "
+    "quarterly | every 3 weeks | every 2 or 3 weeks | twice a month | every other month | every 2 days | "
     "Mondays and Thursdays | first and third Monday of the month | monthly on the 15th | recurring | "
-    "fifth Monday of the month | un jeudi sur trois | le 15 de chaque mois | dos veces al mes | "
-    "todos los días"
+    "fifth Monday of the month | un jeudi sur trois | le 15 de chaque mois | dos veces al mes"
 )
 
 
@@ -50,6 +51,11 @@ def test_an_unsupported_rhythm_is_detected_but_yields_no_schedule() -> None:
 @pytest.mark.parametrize("line", ["every second Tuesday", "chaque deuxième mardi", "cada segundo martes"])
 def test_every_second_tuesday_has_two_meanings(line: str) -> None:
     assert read(line) == Repetition((Rhythm.FORTNIGHTLY, Rhythm.MONTHLY), 1, 2, is_clear=False)
+
+
+@pytest.mark.parametrize("line", ["daily", "every day", "tous les jours", "todos los días"])
+def test_every_day_may_or_may_not_mean_every_weekday(line: str) -> None:
+    assert read(line) == Repetition((Rhythm.WEEKDAYS,), is_clear=False)
 
 
 @pytest.mark.parametrize("line", ["last Friday", "in two weeks", "el jueves a las 16:00", "le 2 mars à 15h"])

@@ -31,7 +31,9 @@ def list_asked(club: ChatClub) -> list[str]:
 
 def read_schedules(club: ChatClub) -> list[str]:
     schedules = club.do(lambda tx: tx.news_schedules.list_all())
-    return [f"{one.rhythm} {one.begins:%d %H:%M} {one.question}".strip() for one in schedules]
+    return [
+        f"{one.timetable.rhythm} {one.timetable.begins:%d %H:%M} {one.question}".strip() for one in schedules
+    ]
 
 
 @pytest.mark.parametrize(
@@ -44,6 +46,8 @@ def read_schedules(club: ChatClub) -> list[str]:
         ("tous les vendredis à 15h Quoi de neuf ?", ["1-week 04 15:00 Quoi de neuf ?"]),
         ("cada viernes a las 11:00", ["1-week 04 11:00"]),
         ("every Tuesday 8:00", ["1-week 08 08:00"]),
+        ("every weekday 11:00", ["working-days 01 11:00"]),
+        ("tous les jours ouvrés à 11h", ["working-days 01 11:00"]),
         ("We meet every Friday, so tell us.", []),
         ("Fridays are busy, so tell us now.", []),
         ("every day 9:00", []),
@@ -156,7 +160,7 @@ def test_a_lead_of_two_groups_picks_one_and_keeps_the_schedule(club: ChatClub) -
 
 
 def test_a_refused_rhythm_leads_to_the_form_with_the_other_words(club: ChatClub) -> None:
-    refusal = club.chats("Jo", f"ask for news woodwork every day 9:00 {QUESTION}")
+    refusal = club.chats("Jo", f"ask for news woodwork every 3 weeks 9:00 {QUESTION}")
 
     club.submits("Jo", as_form(club.presses("Jo", refusal, "Set a schedule")))
 
@@ -189,3 +193,68 @@ def test_the_requests_go_on_without_the_name_of_a_former_lead(weekly: ChatClub) 
 
     assert "04 10:00 Jo" in list_asked(weekly)
     assert "Woodwork receives an update request every Friday." in weekly.find_sent(QUESTION)[0].text
+
+
+def test_every_day_opens_the_form_with_every_weekday(club: ChatClub) -> None:
+    form = as_form(club.chats_form("Jo", "ask for news woodwork every day 11:00"))
+
+    assert read_schedules(club) == []
+    club.submits("Jo", form)
+    assert read_schedules(club) == ["working-days 01 11:00"]
+
+
+def list_times(club: ChatClub, name: str) -> list[str]:
+    return [asked.removesuffix(f" {name}") for asked in list_asked(club) if asked.endswith(name)]
+
+
+def test_a_daily_request_skips_each_members_own_weekend(club: ChatClub) -> None:
+    club.chats("Kim", "timezone Asia/Amman")
+    club.does("Jo", "ask for news woodwork every weekday 12:00")
+
+    for day in range(3, 8):  # from Thursday to Monday
+        club.jump_to(f"09-0{day} 09:00")
+        club.jump_to(f"09-0{day} 12:00")
+
+    assert list_times(club, "Lee") == ["03 12:00", "04 12:00", "07 12:00"]
+    assert list_times(club, "Kim") == ["03 09:00", "06 09:00", "07 09:00"]
+
+
+def test_a_daily_request_skips_only_those_who_have_posted_that_day(club: ChatClub) -> None:
+    club.does("Jo", "ask for news woodwork every weekday 9:00")
+    club.does("Lee", "update woodwork: The lathe works.")
+    club.jump_to("09-02 08:00")
+    club.does("Kim", "update woodwork: The saw works.")
+
+    club.jump_to("09-02 09:00")
+
+    assert list_asked(club) == ["02 09:00 Jo", "02 09:00 Lee"]
+
+
+def test_planning_in_the_afternoon_does_not_delay_the_next_daily_request(club: ChatClub) -> None:
+    club.does("Jo", "ask for news woodwork every weekday 9:00")
+    club.jump_to("09-02 09:00")
+    club.jump_to("09-02 15:00")
+    club.does("Kim", "update woodwork: The saw works.")
+    club.settle()
+
+    club.jump_to("09-03 09:00")
+
+    assert list_times(club, "Lee") == ["02 09:00", "03 09:00"]
+
+
+def test_a_daily_request_after_hours_is_not_added_to_the_next_days(club: ChatClub) -> None:
+    club.does("Jo", "ask for news woodwork every weekday 21:00")
+
+    for moment in ("09-01 18:59", "09-01 21:00", "09-02 08:00", "09-02 18:59", "09-02 21:00"):
+        club.jump_to(moment)
+
+    assert list_times(club, "Lee") == ["01 18:59", "02 18:59"]
+
+
+def test_an_outage_until_the_evening_costs_that_days_request(club: ChatClub) -> None:
+    club.does("Jo", "ask for news woodwork every weekday 9:00")
+
+    for moment in ("09-02 20:00", "09-03 08:00", "09-03 09:00"):
+        club.jump_to(moment)
+
+    assert list_times(club, "Lee") == ["03 09:00"]

@@ -26,6 +26,7 @@ from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.profiles import Body, Kind
 from bot.domain.rhythms import Rhythm
+from bot.domain.schedules import Timetable
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.rule import draft_rule
@@ -129,7 +130,7 @@ class World:
     def schedule_news(self) -> int:
         begins = self.tx.now.replace(tzinfo=None)
         self.tx.news_schedules.save(
-            NewsSchedule(self.group.id, Rhythm.WEEKLY, begins, "", self.ben.id, self.tx.now)
+            NewsSchedule(self.group.id, Timetable(Rhythm.WEEKLY, begins), "", self.ben.id, self.tx.now)
         )
         return self.group.id
 

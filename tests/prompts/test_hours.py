@@ -19,12 +19,12 @@ from tests.rigs.server import ROOT
 WRITES_HOURS = {
     "bot/phrases.py": "`Localizer.hour` adds the place",
     "bot/commands/periods.py": "the value of an input",
+    "bot/commands/schedules.py": "the value of an input",
     "bot/domain/date_grammar.py": "what people have typed",
     "bot/domain/instants.py": "the value of an input",
     "bot/groups/cards/calls.py": "“14:00 to 15:00 in Nairobi”",
     "bot/groups/cards/news_schedules.py": "the same hour in each member's own zone",
     "bot/groups/commands/news_requests.py": "the value of an input",
-    "bot/groups/commands/news_schedules.py": "the value of an input",
     "bot/home/commands/quiet_hours.py": "a member's daily hours, followed by their zone",
     "bot/home/commands/settings.py": "the same, below their zone",
     "bot/prompts/cards/reminders.py": "the same, among their settings",

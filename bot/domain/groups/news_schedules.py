@@ -1,79 +1,67 @@
-"""Recurring update requests: when a group's members are asked, and parsing the schedule a lead types.
+"""Recurring update requests: when a group's members are asked, and who is left out.
 
-“News” is the code's word for ordinary updates. A rhythm says on which days something repeats, such as “every
-Friday” or “the second Tuesday of each month”.
+“News” is the code's word for ordinary updates.
 """
 
-import re
 from dataclasses import dataclass
-from datetime import datetime, time, timedelta
-from typing import NamedTuple
+from datetime import date, datetime, timedelta
 
-from bot.domain.instants import from_local
-from bot.domain.rhythm_grammar import find_rhythm_spans
-from bot.domain.rhythms import Rhythm, iterate_days
-from bot.domain.vocabulary import Vocabulary
+from bot.domain.instants import from_local, to_local
+from bot.domain.people.people import Member
+from bot.domain.prompts.daytime import (
+    MIDNIGHT,
+    find_latest_within_hours,
+    find_next_within_hours,
+    is_within_hours,
+)
+from bot.domain.schedules import Timetable
 
 RECENT_POST_WINDOW = timedelta(days=3)
-"""A member who has posted in the group within this time is not asked."""
-DEFAULT_REQUEST_TIME = time(10)
-
-_HOUR = re.compile(r"(?i)(?:\w{1,3} ){0,2}?\d{1,2}(?:[:h.]\d\d| ?h)?(?: ?[ap]m)?(?!\w)")
-"""Matches a time of day, which may follow up to two short words: “at 10”, “a las 10:30”."""
-_SEPARATORS = " ,:;–—\n\u00a0"
-_QUOTED = re.compile(r'["“«]\s*([^"“”«»]*?)\s*["”»]')
-"""Matches a text in quotation marks, such as « Quoi de neuf ? ». Group 1 is the text without them."""
+"""A member who has posted or was asked within this time is not asked, unless the request is daily."""
+SCHEDULED_REQUEST_LIFETIME = timedelta(days=4)
+"""Long enough to wait over a weekend for the reader's working hours, but over before next week's request."""
 
 
 @dataclass(frozen=True, slots=True)
 class NewsSchedule:
-    """The schedule on which a group's members are asked to post an update."""
+    """The schedule on which a group's members are asked to post an update, each in their own time zone."""
 
     group_id: int
-    rhythm: Rhythm
-    begins: datetime
-    """The first day and the time of day. It is naive, because each member is asked in their own time zone."""
+    timetable: Timetable
     question: str
     """In Markdown. May be empty."""
     member_id: int
     """The member who set the schedule."""
     set_at: datetime
 
-    def find_next(self, after: datetime, zone: str) -> datetime:
-        """Returns when a member in this time zone is next asked."""
-        days = iterate_days(self.rhythm, self.begins.date())
-        times = (from_local(datetime.combine(day, self.begins.time()), zone) for day in days)
-        return next(at for at in times if at > max(after, self.set_at))
+    def find_send_time(self, due_at: datetime, member: Member, now: datetime) -> datetime | None:
+        """Returns when to queue the request that is due then, or None to leave it out.
 
-
-class TypedSchedule(NamedTuple):
-    """The parts of a typed schedule, still as text. `hour` and `question` may be empty."""
-
-    rhythm: str
-    hour: str
-    question: str
-
-
-def split_schedule(text: str, vocabulary: Vocabulary) -> TypedSchedule | None:
-    """Splits a text such as “every Friday 10:00 What is new?” into rhythm, hour and question.
-
-    Returns None if it does not begin with a rhythm, or is an ordinary sentence: “Fridays are busy”.
-    """
-    rhythm_end = 0
-    # `find_rhythm_spans` returns the character range of each phrase that describes a rhythm. The rhythm is
-    # the run of such phrases at the start of the text, with only separators between them.
-    for part in find_rhythm_spans(text, vocabulary):
-        text_between = text[rhythm_end : part.start].strip(_SEPARATORS)
-        if not text_between:
-            rhythm_end = part.stop
-    rest = text[rhythm_end:].lstrip(_SEPARATORS)
-    hour = _HOUR.match(rest)
-    # If the text begins with a capital and the word after the rhythm does not, as in “Fridays are busy”, then
-    # the rhythm is only the start of a sentence.
-    is_sentence = rest[:1].islower() and not text[:1].islower()
-    if not rhythm_end or (is_sentence and not hour):
+        A daily request cannot wait for the next day's working hours, because that day has its own. So it
+        moves into the hours of its own day, if any are left.
+        """
+        if not self.timetable.is_daily:
+            return due_at
+        zone = member.zone
+        day = to_local(due_at, zone).date()
+        later = find_next_within_hours(max(due_at, now), zone, member.hours)
+        earlier = max(find_latest_within_hours(due_at, zone, member.hours), now)
+        for at in (later, earlier):
+            if to_local(at, zone).date() == day and is_within_hours(at, zone, member.hours):
+                return at
         return None
-    hour_text = hour[0] if hour else ""
-    question = rest.removeprefix(hour_text).lstrip(_SEPARATORS)
-    quoted = _QUOTED.fullmatch(question)
-    return TypedSchedule(text[:rhythm_end], hour_text, quoted[1] if quoted else question)
+
+    def find_recent_start(self, due_at: datetime, zone: str) -> datetime:
+        """Returns from when on a member's update, or another request to them, replaces this request."""
+        if self.timetable.is_daily:
+            return _find_midnight(to_local(due_at, zone).date(), zone)
+        return due_at - RECENT_POST_WINDOW
+
+    def find_deadline(self, due_at: datetime, zone: str) -> datetime:
+        if self.timetable.is_daily:
+            return _find_midnight(to_local(due_at, zone).date() + timedelta(days=1), zone)
+        return due_at + SCHEDULED_REQUEST_LIFETIME
+
+
+def _find_midnight(day: date, zone: str) -> datetime:
+    return from_local(datetime.combine(day, MIDNIGHT), zone)

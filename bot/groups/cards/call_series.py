@@ -16,26 +16,14 @@ from itertools import dropwhile
 from bot.domain.groups.call_series import Series, SeriesPattern
 from bot.domain.groups.calls import Call
 from bot.domain.people.people import Member
-from bot.domain.rhythms import LAST_IN_MONTH, Rhythm, compute_weekday_ordinal
+from bot.domain.rhythms import Rhythm
+from bot.facts.rhythms import describe_days
 from bot.groups.cards import call_titles, calls
 from bot.groups.cards.call_titles import format_call_title
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Style, Text, join_facts
 
-_WEEKLY_TEMPLATES = {
-    Rhythm.WEEKLY: gettext_noop("every {weekday}"),
-    Rhythm.FORTNIGHTLY: gettext_noop("every other {weekday}"),
-    Rhythm.FOUR_WEEKLY: gettext_noop("every four weeks on {weekday}"),
-}
-_MONTHLY_TEMPLATES = {
-    1: gettext_noop("on the first {weekday} of every month"),
-    2: gettext_noop("on the second {weekday} of every month"),
-    3: gettext_noop("on the third {weekday} of every month"),
-    4: gettext_noop("on the fourth {weekday} of every month"),
-    LAST_IN_MONTH: gettext_noop("on the last {weekday} of every month"),
-}
-"""The templates for monthly calls, by the weekday's position in its month."""
 _RHYTHM_LABELS = {
     Rhythm.WEEKLY: gettext_noop("Every week"),
     Rhythm.FORTNIGHTLY: gettext_noop("Every two weeks"),
@@ -44,15 +32,6 @@ _RHYTHM_LABELS = {
     Rhythm.MONTHLY_LAST: gettext_noop("Monthly, in the last week"),
 }
 """The labels that do not name a weekday."""
-
-
-def describe_days(rhythm: Rhythm, day: date, l10n: Localizer) -> str:
-    """Returns a text such as “every other Thursday”. `day` is any date on which the rhythm falls."""
-    weekday = l10n.vocabulary.weekdays[day.weekday()]
-    if rhythm.is_monthly:
-        ordinal = compute_weekday_ordinal(day, rhythm)
-        return l10n.words(_MONTHLY_TEMPLATES[ordinal], weekday=weekday)
-    return l10n.words(_WEEKLY_TEMPLATES[rhythm], weekday=weekday)
 
 
 def _capitalise(text: str) -> str:

@@ -1,8 +1,6 @@
 """Renders a group's recurring update request: the message to a member, and the schedule itself.
 
-A lead sets a `NewsSchedule`, with an optional question. Its `rhythm` is a frequency, such as weekly, and
-`begins` is the day and hour of the first request. Together they give “every Monday at 9:00”. Each member can
-mute the requests for themselves.
+A lead sets a `NewsSchedule`, with an optional question. Each member can mute the requests for themselves.
 
 In the names of classes and commands, “news” means updates.
 """
@@ -13,14 +11,14 @@ from dataclasses import replace
 from bot.commands.access import MemberActor
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import ACTIVE_STATES, Group
-from bot.domain.groups.news_schedules import RECENT_POST_WINDOW, NewsSchedule
+from bot.domain.groups.news_schedules import NewsSchedule
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.rhythms import Rhythm
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.addresses import reads_in_chat
 from bot.facts.reports import has_not_posted_since
-from bot.groups.cards.call_series import describe_days
+from bot.facts.rhythms import describe_days
 from bot.groups.cards.news_requests import render_expired_request
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
@@ -54,7 +52,9 @@ class ScheduledUpdateRequest(Notification):
             return None
         if reader.id in tx.news_schedules.list_muted_member_ids(group.id):
             return None
-        is_silent = has_not_posted_since(tx, group, reader, ctx.due_at - RECENT_POST_WINDOW)
+        is_silent = has_not_posted_since(
+            tx, group, reader, schedule.find_recent_start(ctx.due_at, reader.zone)
+        )
         return _render_request(ctx, schedule) if is_silent else None
 
     def render_expired(self, ctx: RenderContext) -> Card:
@@ -108,7 +108,7 @@ def _describe_requester(tx: Transaction, schedule: NewsSchedule, l10n: Localizer
     The schedule continues if the person who set it leaves the group or their office, but without their name.
     """
     group = tx.groups.get(schedule.group_id)
-    days = describe_days(schedule.rhythm, schedule.begins.date(), l10n)
+    days = describe_days(schedule.timetable.rhythm, schedule.timetable.begins.date(), l10n)
     person = tx.people.member(schedule.member_id)
     may_ask = _may_request_updates(tx, person, group)
     if not may_ask or group.id not in tx.memberships.list_group_ids(person.id):
@@ -117,11 +117,11 @@ def _describe_requester(tx: Transaction, schedule: NewsSchedule, l10n: Localizer
 
 
 def render_schedule(schedule: NewsSchedule, l10n: Localizer) -> list[Element]:
-    days = describe_days(schedule.rhythm, schedule.begins.date(), l10n)
+    days = describe_days(schedule.timetable.rhythm, schedule.timetable.begins.date(), l10n)
     times = l10n.text(
         "Update requests are sent {days}, at {hour} in each member’s time zone.",
         days=days,
-        hour=f"{schedule.begins:%H:%M}",
+        hour=f"{schedule.timetable.begins:%H:%M}",
     )
     if not schedule.question:
         return [times]

@@ -16,8 +16,13 @@ from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
-from bot.commands.rhythm_inputs import FREQUENCY_PARAM, WEEKDAY_PARAM, list_frequency_options
-from bot.domain.groups.news_schedules import DEFAULT_REQUEST_TIME, split_schedule
+from bot.commands.schedules import (
+    FREQUENCY_PARAM,
+    HOUR_PARAM,
+    WEEKDAY_PARAM,
+    asks_for_schedule,
+    list_frequency_options,
+)
 from bot.domain.groups.reports import MAX_REPORT_REQUEST_LENGTH, MIN_UPDATE_REQUEST_INTERVAL
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
@@ -26,6 +31,7 @@ from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.rhythm_grammar import NO_REPETITION
 from bot.domain.rhythms import Rhythm
+from bot.domain.schedules import DEFAULT_HOUR, split_schedule
 from bot.facts.meetings import find_coming_meeting
 from bot.facts.people import describe_member
 from bot.groups.cards.news_requests import UpdateRequested, describe_silent_count, request_updates_button
@@ -60,10 +66,13 @@ QUESTION_PARAM = Param(
 )
 REPEAT_PARAM = replace(
     FREQUENCY_PARAM,
-    options=lambda ctx: [(NO_REPETITION, ctx.l10n.words("Once (send now)")), *list_frequency_options(ctx)],
+    options=lambda ctx: [
+        (NO_REPETITION, ctx.l10n.words("Once (send now)")),
+        *list_frequency_options(ctx.l10n),
+    ],
 )
 DAY_PARAM = replace(WEEKDAY_PARAM, hint=gettext_noop("The day and time only apply to recurring requests."))
-HOUR_PARAM = Param("hour", Takes.WORD, "Time (in each member’s time zone)", optional=True)
+LOCAL_HOUR_PARAM = replace(HOUR_PARAM, label=gettext_noop("Time (in each member’s time zone)"))
 
 
 @blame_parameter(REPEAT_PARAM.name)
@@ -103,11 +112,12 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     ctx.check_preconditions()
     group = ctx.group()
     audience = find_request_audience(ctx.tx, group, ctx.member.id)
-    has_rhythm = values.get(REPEAT_PARAM.name, NO_REPETITION) != NO_REPETITION
-    is_once = bool(audience.askable) and not has_rhythm
+    is_once = bool(audience.askable) and not asks_for_schedule(values)
     initial_values = _build_initial_values(ctx, values, is_once=is_once)
     frequency_param = REPEAT_PARAM if audience.askable else FREQUENCY_PARAM  # only the first offers “Once”
-    timing_params = (replace(param, optional=False) for param in (frequency_param, DAY_PARAM, HOUR_PARAM))
+    timing_params = (
+        replace(param, optional=False) for param in (frequency_param, DAY_PARAM, LOCAL_HOUR_PARAM)
+    )
     params = (GROUP_PARAM, QUESTION_PARAM, *timing_params)
     form = build_form(ctx, replace(ctx.command, params=params), initial_values)
     form = replace(form, title=ctx.l10n.words("Request updates from {group}", group=group))
@@ -126,17 +136,17 @@ def _build_form_without_group(ctx: Context, values: Mapping[str, str]) -> Form:
 def _build_initial_values(ctx: Context, values: Mapping[str, str], *, is_once: bool) -> dict[str, str]:
     """Returns `values` with defaults for the frequency, the day and the time.
 
-    The form for a recurring request begins with the stored schedule instead, unless `values` has a day or a
-    question. The button *Change* of a schedule relies on that, because it passes only a rhythm.
+    The form for a recurring request begins with the stored schedule instead, unless `values` has a day, an
+    hour or a question. The button *Change* of a schedule relies on that, because it passes only a rhythm.
     """
     defaults = {
         REPEAT_PARAM.name: NO_REPETITION if is_once else Rhythm.WEEKLY.value,
         DAY_PARAM.name: str(FRIDAY),
-        HOUR_PARAM.name: f"{DEFAULT_REQUEST_TIME:%H:%M}",
+        HOUR_PARAM.name: f"{DEFAULT_HOUR:%H:%M}",
     }
     schedule = ctx.tx.news_schedules.get(ctx.group().id)
-    has_day_or_question = DAY_PARAM.name in values or QUESTION_PARAM.name in values
-    if schedule and not is_once and not has_day_or_question:
+    has_details = any(param.name in values for param in (DAY_PARAM, HOUR_PARAM, QUESTION_PARAM))
+    if schedule and not is_once and not has_details:
         return {**defaults, **values, **build_schedule_values(schedule)}
     return {**defaults, **values}
 
@@ -173,7 +183,7 @@ def _add_recipients_input(ctx: Context, form: Form, audience: UpdateRequestAudie
     Action.REPORT,
     summary="Request updates from your group, once or on a schedule",
     example="request updates {group}",
-    params=(GROUP_PARAM, QUESTION_PARAM, REPEAT_PARAM, DAY_PARAM, HOUR_PARAM),
+    params=(GROUP_PARAM, QUESTION_PARAM, REPEAT_PARAM, DAY_PARAM, LOCAL_HOUR_PARAM),
     title="Request updates",
     submit="Request updates",
     form=_build_form,
@@ -185,7 +195,7 @@ def request_updates(ctx: Context) -> Reply:
 
     In a typed line, the text can be a schedule (“every Friday …”) or “stop”.
     """
-    if ctx.text(REPEAT_PARAM.name) not in ("", NO_REPETITION):
+    if asks_for_schedule(ctx.raw_values):
         return save_schedule(ctx)
     is_from_form = bool(ctx.request.args.fields)
     typed_text = "" if is_from_form else ctx.text("text")

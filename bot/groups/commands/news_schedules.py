@@ -1,12 +1,7 @@
 """Commands for a group's recurring update request: set, stop or mute it, and see who has answered.
 
-A group has at most one `NewsSchedule`: a rhythm (such as weekly), a first date with a time of day, and an
-optional question. The command `ask for news` in `news_requests.py` sets it, through `save_schedule` for a
-form and `propose_schedule` for a typed line such as “every Friday …”.
-
-A `TypedSchedule` has the parts of that line, still as text. Its `rhythm` is parsed into a `Repetition`, which
-has the weekday and the supported `rhythms` that the words can mean. “Every second Tuesday” can be fortnightly
-or monthly, so it does not count as clear (`is_clear`).
+A group has at most one `NewsSchedule`. The command `ask for news` in `news_requests.py` sets it, through
+`save_schedule` for a form and `propose_schedule` for a typed line such as “every Friday …”.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,23 +12,28 @@ from bot.commands.context import Context
 from bot.commands.forms import open_form
 from bot.commands.params import OWN_GROUP_PARAM
 from bot.commands.registry import Router
-from bot.commands.rhythm_inputs import FREQUENCY_PARAM, build_rhythm_values, read_rhythm
-from bot.domain.dates import parse_time_of_day
+from bot.commands.schedules import (
+    FREQUENCY_PARAM,
+    asks_for_schedule,
+    build_timetable_values,
+    convert_typed_schedule,
+    has_clear_days,
+    read_timetable,
+)
 from bot.domain.groups.groups import require_active
-from bot.domain.groups.news_schedules import DEFAULT_REQUEST_TIME, NewsSchedule, TypedSchedule
-from bot.domain.instants import to_local
+from bot.domain.groups.news_schedules import SCHEDULED_REQUEST_LIFETIME, NewsSchedule
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, blame_parameter
-from bot.domain.rhythm_grammar import Repetition, parse_repetition, starts_with_end_clause
+from bot.domain.rhythm_grammar import starts_with_end_clause
 from bot.domain.rhythms import Rhythm
+from bot.domain.schedules import TypedSchedule
 from bot.facts.groups import list_member_ids
 from bot.facts.reports import has_not_posted_since
 from bot.groups.cards import news_schedules as cards
 from bot.groups.cards.news_schedules import ScheduledUpdateRequest
 from bot.groups.commands.reports import REPORTING_GROUP_PARAM
 from bot.groups.news_requests import UPDATE_REQUEST_KIND
-from bot.groups.news_schedules import SCHEDULED_REQUEST_LIFETIME
 from bot.requests import Reply
 from bot.views import Text
 
@@ -41,23 +41,19 @@ router = Router()
 
 LOOKBACK_PERIOD = timedelta(weeks=6)
 """How far back to search for the latest request. It exceeds the time between two monthly requests."""
+DAILY_REQUEST_SPREAD = timedelta(hours=23)
 MAX_NAMES_SHOWN = 50
 
 
 def build_schedule_values(schedule: NewsSchedule) -> dict[str, str]:
     """Returns the schedule as the form's initial values."""
-    rhythm = build_rhythm_values(schedule.rhythm, schedule.begins.date())
-    return {**rhythm, "hour": f"{schedule.begins:%H:%M}", "text": schedule.question}
+    return {**build_timetable_values(schedule.timetable), "text": schedule.question}
 
 
 def build_typed_schedule_values(ctx: Context, typed_schedule: TypedSchedule) -> dict[str, str]:
     """Returns a typed schedule as the form's initial values. An unsupported rhythm becomes weekly."""
-    repetition = parse_repetition(typed_schedule.rhythm, ctx.l10n.vocabulary)
-    values = {"repeat": Rhythm.WEEKLY.value, "hour": typed_schedule.hour, "text": typed_schedule.question}
-    if repetition.rhythms:
-        today = to_local(ctx.now, ctx.member.zone).date()
-        values |= build_rhythm_values(repetition.rhythms[0], repetition.find_first_day(today))
-    return {name: value for name, value in values.items() if value}
+    question = {"text": typed_schedule.question} if typed_schedule.question else {}
+    return {"repeat": Rhythm.WEEKLY.value, **convert_typed_schedule(ctx, typed_schedule), **question}
 
 
 def propose_schedule(ctx: Context, typed_schedule: TypedSchedule) -> Reply:
@@ -67,24 +63,23 @@ def propose_schedule(ctx: Context, typed_schedule: TypedSchedule) -> Reply:
     date.
     """
     vocabulary = ctx.l10n.vocabulary
-    repetition = parse_repetition(typed_schedule.rhythm, vocabulary)
+    values = convert_typed_schedule(ctx, typed_schedule)
     # A “question” that begins in lower case may still be part of the schedule: “every Friday afternoon”.
     may_continue_schedule = typed_schedule.question[:1].islower()
     has_end_date = may_continue_schedule and starts_with_end_clause(typed_schedule.question, vocabulary)
-    if not repetition.rhythms or has_end_date:
+    if not asks_for_schedule(values) or has_end_date:
         schedule_button = cards.set_schedule_button(
             ctx.group(), ctx.l10n, build_typed_schedule_values(ctx, typed_schedule)
         )
         raise Refusal(
-            "Update requests can repeat every week, every two or four weeks, or every month, "
+            "Update requests can repeat every weekday, every week, every two or four weeks, or every month, "
             "until you stop them."
         ).offer("Set a schedule", "ask for news", *schedule_button.args)
     old_schedule = ctx.tx.news_schedules.get(ctx.group().id)
     question = typed_schedule.question or (old_schedule.question if old_schedule else "")
-    schedule = _build_schedule(ctx, repetition, typed_schedule.hour, question)
-    is_day_unclear = repetition.weekday is None or not repetition.is_clear
+    schedule = _read_schedule(ctx.with_values(**values, text=question))
     is_time_unclear = may_continue_schedule and not typed_schedule.hour
-    if is_day_unclear or is_time_unclear:
+    if is_time_unclear or not has_clear_days(ctx, typed_schedule):
         return Reply(open_form(ctx, {"group": ctx.group().slug, **build_schedule_values(schedule)}))
     # The question's button carries the schedule as it was understood, instead of the typed words.
     ctx.pinned_values |= build_schedule_values(schedule)
@@ -99,29 +94,13 @@ def propose_schedule(ctx: Context, typed_schedule: TypedSchedule) -> Reply:
 
 def save_schedule(ctx: Context) -> Reply:
     """Stores the schedule from the command's separate arguments, as a form or a button sends them."""
-    return _store_schedule(ctx, _build_schedule(ctx, read_rhythm(ctx), ctx.text("hour"), ctx.text("text")))
+    return _store_schedule(ctx, _read_schedule(ctx))
 
 
-def _build_schedule(ctx: Context, repetition: Repetition, hour_text: str, question: str) -> NewsSchedule:
-    """Builds a schedule that begins on the next matching day.
-
-    If the rhythm and the weekday are unchanged, it keeps the old first date, so that the group is still asked
-    in the same weeks.
-    """
-    with blame_parameter("hour"):
-        hour = parse_time_of_day(hour_text, ctx.l10n.vocabulary) if hour_text else DEFAULT_REQUEST_TIME
-    now = to_local(ctx.now, ctx.member.zone)
-    earliest_day = now.date() if now.time() < hour else now.date() + timedelta(days=1)
-    first_day = repetition.find_first_day(earliest_day)
-    rhythm = repetition.rhythms[0]
+def _read_schedule(ctx: Context) -> NewsSchedule:
     old_schedule = ctx.tx.news_schedules.get(ctx.group().id)
-    if old_schedule:
-        old_first_day = old_schedule.begins.date()
-        if build_rhythm_values(old_schedule.rhythm, old_first_day) == build_rhythm_values(rhythm, first_day):
-            first_day = old_first_day
-    return NewsSchedule(
-        ctx.group().id, rhythm, datetime.combine(first_day, hour), question, ctx.member.id, ctx.now
-    )
+    timetable = read_timetable(ctx, old_schedule.timetable if old_schedule else None)
+    return NewsSchedule(ctx.group().id, timetable, ctx.text("text"), ctx.member.id, ctx.now)
 
 
 def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
@@ -130,7 +109,7 @@ def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
         require_active(group, ctx.language)
     old_schedule = ctx.tx.news_schedules.get(group.id)
     # Delete the unsent requests that were queued for the old time.
-    if old_schedule and old_schedule.begins != schedule.begins:
+    if old_schedule and old_schedule.timetable != schedule.timetable:
         ctx.tx.deliveries.delete_untried(ScheduledUpdateRequest.name, group.id)
     ctx.tx.news_schedules.save(schedule)
     return ctx.show(
@@ -145,7 +124,7 @@ def _render_next_request_note(ctx: Context, schedule: NewsSchedule) -> Text:
     return ctx.muted(
         "The next request will be sent on {at}. "
         "It skips people who are away or have just posted, and respects each member’s quiet hours.",
-        at=schedule.find_next(ctx.now, ctx.member.zone),
+        at=schedule.timetable.find_next(ctx.now, ctx.member.zone),
     )
 
 
@@ -260,16 +239,17 @@ def _find_latest_request_times(ctx: Context) -> Mapping[int, datetime]:
     """Returns when each member got the latest request, by member id.
 
     Time zones and weekends spread one request over several days. All messages from the four days
-    (`SCHEDULED_REQUEST_LIFETIME`) before the newest one therefore count as the same request.
+    (`SCHEDULED_REQUEST_LIFETIME`) before the newest one therefore count as the same request, or
+    those from less than a day if the request is daily.
     """
+    schedule = ctx.tx.news_schedules.get(ctx.group().id)
+    spread = DAILY_REQUEST_SPREAD if schedule and schedule.timetable.is_daily else SCHEDULED_REQUEST_LIFETIME
     # The names of the notifications for a recurring request and for a one-off request.
     kinds = (ScheduledUpdateRequest.name, UPDATE_REQUEST_KIND)
     times_by_member = ctx.tx.messages.map_times_since(kinds, ctx.group().id, ctx.now - LOOKBACK_PERIOD)
     latest = max((times[-1] for times in times_by_member.values()), default=ctx.now)  # times are oldest first
     return {
-        member_id: times[-1]
-        for member_id, times in times_by_member.items()
-        if latest - times[-1] < SCHEDULED_REQUEST_LIFETIME
+        member_id: times[-1] for member_id, times in times_by_member.items() if latest - times[-1] < spread
     }
 
 

@@ -18,7 +18,7 @@ from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, read_option
 from bot.commands.registry import Router
-from bot.commands.rhythm_inputs import WEEKDAY_PARAM
+from bot.commands.schedules import WEEKDAY_PARAM
 from bot.domain.community import Setting
 from bot.domain.dates import parse_time_of_day
 from bot.domain.expecting import expect

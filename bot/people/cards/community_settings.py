@@ -14,8 +14,8 @@ from bot.domain.meetings.proxies import ProxyRule
 from bot.domain.profiles import Roll
 from bot.domain.rhythms import LAST_IN_MONTH, WEEKS_BY_RHYTHM
 from bot.domain.settings import collect_periods, reminds_on_day_before
+from bot.facts.rhythms import describe_days
 from bot.facts.votes import list_plenary_units
-from bot.groups.cards.call_series import describe_days
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Text, join_sentences

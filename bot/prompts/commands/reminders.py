@@ -165,11 +165,11 @@ def _name_reminder(ctx: Context, forecast: ForecastPrompt) -> str:
 
 def _list_update_requests(ctx: Context, reader_id: int | None) -> Iterator[_Row]:
     """Yields a row for each group whose leads have set a recurring update request."""
-    times: dict[int, list[datetime]] = {}
-    # Each prompt is one member's next request. `late_by` leaves out the overdue ones.
+    times: dict[int, dict[int | None, datetime]] = {}
+    # By group and member, the time of the next request. `late_by` leaves out the overdue ones.
     for prompt in list_scheduled_requests(ctx.tx, late_by=timedelta(0)):
         if reader_id in (None, prompt.member_id):
-            times.setdefault(prompt.subject_id, []).append(prompt.due_at)
+            times.setdefault(prompt.subject_id, {}).setdefault(prompt.member_id, prompt.due_at)
     for group_id, due_times in times.items():
         name = ctx.l10n.words("Any updates for {group}?", group=ctx.tx.groups.get(group_id))
-        yield _Row(min(due_times), name, people_count=len(due_times))
+        yield _Row(min(due_times.values()), name, people_count=len(due_times))

@@ -13,9 +13,9 @@ from datetime import timedelta
 from functools import partial
 
 from bot.commands.command import Takes
-from bot.domain.groups.news_schedules import split_schedule
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.policy import Action
+from bot.domain.schedules import split_schedule
 from bot.domain.spelling import fold_text, read_number
 from bot.facts.calls import list_call_group_ids
 from bot.home.aliases import DESTINATIONS, Alias
