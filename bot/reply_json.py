@@ -63,6 +63,7 @@ that it does not know, read stored replies during an upgrade.
 """
 _FIELDS_OMITTED_IF_EMPTY = frozenset(
     {
+        "count_text",
         "file_ids",
         "folded",
         "guest_id",
@@ -71,6 +72,7 @@ _FIELDS_OMITTED_IF_EMPTY = frozenset(
         "is_row",
         "others",
         "picture",
+        "status",
         "stays_open",
     }
 )

@@ -6,12 +6,21 @@ or has no running counts.
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Insert, Select, Text, Update, bindparam, case, delete, func, or_, select, update
 
-from bot.domain.votes.quick_polls import MAX_NAMES_PER_OPTION, Answers, QuickPoll, Tally, count_answers
+from bot.domain.votes.quick_polls import (
+    DEFAULT_SETTINGS,
+    MAX_NAMES_PER_OPTION,
+    Answers,
+    PollSettings,
+    QuickPoll,
+    Tally,
+    count_answers,
+)
 from store.schema.people import members
 from store.schema.votes import quick_additions, quick_answers, quick_counts, quick_polls
 from store.statements.queries import is_in_parameter, read_row, upsert
@@ -32,28 +41,21 @@ class QuickPolls(Subject):
         closes_at: datetime,
         *,
         conversation_id: int,
-        several: bool = False,
-        most_choices: int | None = None,
-        anonymous: bool = False,
-        allows_additions: bool = False,
+        settings: PollSettings = DEFAULT_SETTINGS,
         dates: bool = False,
         group_id: int | None = None,
         via: str | None = None,
     ) -> QuickPoll:
         """Stores a new poll, which is open from now on.
 
-        With `several`, each person may choose several options, up to `most_choices`. `dates` says that the
-        options are times. `via` is the name of the API token that posts the poll, if any.
+        `dates` says that the options are times. `via` is the name of the API token that posts the poll.
         """
         values = {
             "conversation_id": conversation_id,
             "member_id": asker_id,
             "question": question,
             "options": list(options),
-            "several": several,
-            "most_choices": most_choices,
-            "anonymous": anonymous,
-            "allows_additions": allows_additions,
+            **asdict(settings),
             "dates": dates,
             "opened_at": self._sql.now,
             "closes_at": closes_at,
@@ -80,6 +82,7 @@ class QuickPolls(Subject):
             dates=poll.dates,
             rewordings=poll.rewordings,
             allows_additions=poll.allows_additions,
+            places=poll.places,
             closes_at=poll.closes_at,
         )
         self._purge_removed_options(poll)
@@ -127,6 +130,18 @@ class QuickPolls(Subject):
         Other answers do not wait for it.
         """
         self._sql.lock(_lock_poll_shared, poll=poll_id)
+
+    def lock_places(self, poll: QuickPoll, member_id: int) -> None:
+        """Makes other transactions wait with their answers to a poll with places.
+
+        Call it after `lock_shared`, and before reading the member's answer. The places are given out through
+        the running counts, so it restores those if they have been deleted.
+        """
+        self._sql.claim("member", member_id)
+        self._sql.lock(_lock_poll_places, poll=poll.id)
+        if not self._sql.rows(_select_counts, poll=poll.id):
+            self._sql.claim("poll-counts", poll.id)
+            self._store_counts(poll, self.answers(poll.id))
 
     def get(self, poll_id: int) -> QuickPoll | None:
         return self._sql.find(quick_polls, poll_id, _read_poll)
@@ -195,26 +210,36 @@ class QuickPolls(Subject):
             rows = self._sql.rows(_select_names_single_choice, poll=poll.id, chosen=(option,))
         return [row.name for row in rows]
 
-    def set_answer(self, poll_id: int, member_id: int, choices: Sequence[int]) -> None:
-        """Stores or replaces a member's answer, and adjusts the running counts.
+    def set_answer(
+        self, poll_id: int, member_id: int, choices: Sequence[int], places: int | None = None
+    ) -> bool:
+        """Stores or replaces a member's answer, and adjusts the running counts. Empty `choices` withdraw it.
 
-        Empty `choices` withdraw the answer.
+        With `places`, call `lock_places` first, and choose at most one new option. If that is full, nothing
+        changes and the result is False.
         """
         # Store only one answer of this member at a time. Answers that arrive together share a transaction, so
         # `claim` keeps those apart, and `lock` keeps out other transactions.
         self._sql.claim("member", member_id)
         self._sql.lock(_lock_member, member=member_id)
         old_choices = self.get_answer(poll_id, member_id)
+        counted = {ANY_OPTION, *old_choices} if old_choices else set()
+        wanted = {ANY_OPTION, *choices} if choices else set()
+        if places and (new_choices := {*choices} - counted):
+            (option,) = new_choices
+            # One statement checks and counts, so no answer in the same transaction can come in between.
+            if not self._sql.run_prepared(_take_place, poll=poll_id, chosen=option, places=places):
+                return False
+            counted.add(option)
         if choices:
             key = {"poll": poll_id, "member": member_id}
             self._sql.run_prepared(_upsert_answer, **key, chosen=list(choices), now=self._sql.now)
         else:
             self._sql.execute(delete(quick_answers).filter_by(poll_id=poll_id, member_id=member_id))
-        old_options = {ANY_OPTION, *old_choices} if old_choices else set()
-        new_options = {ANY_OPTION, *choices} if choices else set()
         self._sql.run_prepared(
-            _change_counts, poll=poll_id, changed=sorted(old_options ^ new_options), added=sorted(new_options)
+            _change_counts, poll=poll_id, changed=sorted(counted ^ wanted), added=sorted(wanted)
         )
+        return True
 
 
 def delete_poll_counts(sql: Sql, member_id: int) -> None:
@@ -235,6 +260,17 @@ def _select_related(member_id: int, conversation_id: int, group_ids: Collection[
 
 def _lock_poll_shared() -> Select[Any]:
     return select(quick_polls.c.id).filter_by(id=bindparam("poll")).with_for_update(read=True, key_share=True)
+
+
+def _lock_poll_places() -> Select[Any]:
+    """This lock does not wait for those of `_lock_poll_shared`, so two answers cannot deadlock over it."""
+    return select(quick_polls.c.id).filter_by(id=bindparam("poll")).with_for_update(key_share=True)
+
+
+def _take_place() -> Update:
+    counts = quick_counts.c
+    option = update(quick_counts).filter_by(poll_id=bindparam("poll"), option=bindparam("chosen"))
+    return option.where(counts.people < bindparam("places")).values(people=counts.people + 1)
 
 
 def _lock_member() -> Select[Any]:

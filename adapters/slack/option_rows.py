@@ -37,17 +37,14 @@ def render_option_rows(options: OptionRows, target: RenderTarget, id_prefix: str
             action_id = f"{id_prefix}:{index}"
             section["accessory"] = render_option_button(row.button, text=options.choose, action_id=action_id)
         blocks.append(section)
-        if row.count is not None:
-            blocks.append(_render_figures(row.count, options.total, row.names))
+        if row.figures:
+            blocks.append(_render_figures(row, options.total))
     return blocks
 
 
 def _build_compact_row(row: OptionRow, total: int) -> Spans:
-    """Returns an option's label, and below it its bar, count and names.
-
-    A hidden count leaves only the label.
-    """
-    return row.to_line(f"\n{format_bar(row.count or 0, total)} ")
+    """Returns an option's label, and below it its bar and its figures. A hidden count has no bar."""
+    return row.to_line("\n" if row.count is None else f"\n{format_bar(row.count, total)} ")
 
 
 def _render_label(label: str | Moment, target: RenderTarget) -> Json:
@@ -57,9 +54,11 @@ def _render_label(label: str | Moment, target: RenderTarget) -> Json:
     return render_date_text(label.at, target, WEEKDAY_DATE_FORMAT)
 
 
-def _render_figures(count: int, total: int, names: str) -> Json:
-    """Renders the line below an option: its bar, its count and who chose it."""
-    elements = [{"type": "mrkdwn", "text": f"{format_bar(count, total)} *{count}*"}]
-    if names:
-        elements.append(render_plain_text(f"· {names}", MAX_CONTEXT_LENGTH))
+def _render_figures(row: OptionRow, total: int) -> Json:
+    """Renders the line below an option: its bar, its count and its details."""
+    if row.count is None:
+        return {"type": "context", "elements": [render_plain_text(row.details, MAX_CONTEXT_LENGTH)]}
+    elements = [{"type": "mrkdwn", "text": f"{format_bar(row.count, total)} *{row.shown_count}*"}]
+    if row.details:
+        elements.append(render_plain_text(f"· {row.details}", MAX_CONTEXT_LENGTH))
     return {"type": "context", "elements": elements}

@@ -73,7 +73,7 @@ def _format_option_row(row: OptionRow, colon: str) -> Spans:
 
     It omits names, because Slack notifies people whose keywords appear here.
     """
-    return (row.label,) if row.count is None else (row.label, f"{colon}{row.count}")
+    return (row.label,) if row.count is None else (row.label, f"{colon}{row.shown_count}")
 
 
 def _format_spans(spans: Spans, target: RenderTarget) -> str:

@@ -295,7 +295,7 @@ def _weigh_bar(bar: tuple[str, int]) -> int:
 
 def _weigh_option(row: OptionRow) -> int:
     label_weight = len(row.label) if isinstance(row.label, str) else DATE_WEIGHT
-    weight = label_weight + len(row.names) + _BAR_WEIGHT + 3 * PART_WEIGHT
+    weight = label_weight + len(row.count_text) + len(row.details) + _BAR_WEIGHT + 3 * PART_WEIGHT
     if row.button:  # it has a visible text in addition to its label for screen readers
         weight += _weigh_button(row.button) + MAX_LABEL_LENGTH
     return weight

@@ -19,9 +19,9 @@ def render_option_rows(options: OptionRows, writer: SpanWriter, *, in_dialog: bo
 
 def _render_row(row: OptionRow, options: OptionRows, writer: SpanWriter, *, in_dialog: bool) -> Block:
     lines = writer.render_paragraphs((row.label,), options.language, text_style={})
-    if row.count is not None:
-        spans = (f"{format_bar(row.count, options.total)} ", *row.figures)
-        figures = writer.render_paragraphs(spans, options.language, _SMALL_TEXT)
+    if row.figures:
+        bar = () if row.count is None else (f"{format_bar(row.count, options.total)} ",)
+        figures = writer.render_paragraphs((*bar, *row.figures), options.language, _SMALL_TEXT)
         lines += [block | {"spacing": "None"} for block in figures]
     columns = [_render_column("stretch", lines)]
     if row.button:

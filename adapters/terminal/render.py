@@ -154,8 +154,9 @@ class Renderer:
             name = (
                 self._render_button(row.button, label) if row.button else (Fragment(TextStyle.PLAIN, label),)
             )
-            bar = () if row.count is None else (f"  {format_bar(row.count, options.total)} ",)
-            yield (INDENT, *name, *self._render_spans((*bar, *row.figures)))
+            bar = "" if row.count is None else f"{format_bar(row.count, options.total)} "
+            figures = (f"  {bar}", *row.figures) if row.figures else ()
+            yield (INDENT, *name, *self._render_spans(figures))
 
     def _render_button(self, button: Pressable, label: str) -> Row:
         """Gives the button the next number. A button with a URL is rendered as a link instead."""
@@ -189,9 +190,10 @@ class Renderer:
 
 def _simplify_options(element: views.Element) -> views.Element:
     """Replaces options that have no counts yet with just their buttons, because they need no bars."""
-    if isinstance(element, views.OptionRows) and all(row.button and not row.count for row in element.rows):
-        return views.Actions(element.buttons)
-    return element
+    if not isinstance(element, views.OptionRows):
+        return element
+    is_bare = all(row.button and not (row.count or row.count_text) for row in element.rows)
+    return views.Actions(element.buttons) if is_bare else element
 
 
 def _render_chart(chart: views.Chart) -> Iterator[Row]:

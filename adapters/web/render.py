@@ -438,7 +438,7 @@ class Renderer:
         return {
             "label": self.spans_with_links((row.label,)),
             "figures": self.spans(row.figures),
-            "share": _measure_bar(chosen_count, max(total, chosen_count)),
+            "share": None if row.count is None else _measure_bar(chosen_count, max(total, chosen_count)),
             "name": button.label if button else "",
             "press": _encode_press(button) if button and button in offered else "",
         }

@@ -22,6 +22,7 @@ from bot.votes.cards.poll_options import name_options
 from bot.votes.cards.quick_polls import is_in_channel, render_poll
 from bot.votes.poll_notices import PollOpened, PollReminder
 from bot.votes.poll_rights import may_send_poll_privately
+from bot.votes.poll_settings import render_settings
 
 
 def post_poll(ctx: Context, poll: QuickPoll, alternative: Button | None = None) -> Reply:
@@ -157,10 +158,7 @@ def _preview_poll(
         title,
         ctx.l10n.paragraph(Strong(poll.question)),
         ctx.l10n.paragraph(" · ".join(name_options(poll, ctx.l10n, ctx.member.zone).values())),
-        ctx.muted("Choose up to {most}", most=poll.choice_limit) if poll.choice_limit else None,
-        ctx.muted("Allow multiple answers") if poll.several and not poll.choice_limit else None,
-        ctx.muted("Names are hidden") if poll.anonymous else ctx.muted("Names are visible"),
-        ctx.muted("Allow anyone to add options") if poll.allows_additions else None,
+        *render_settings(ctx, poll.settings, len(poll.options_by_number)),
         ctx.muted("Voting closes {at}.", at=poll.closes_at),
         audience_note,
         alternative,

@@ -273,6 +273,7 @@ quick_polls = table(
     Column("allows_additions", Flag, nullable=False, server_default="0"),
     Column("is_closed_by_secretary", Flag, nullable=False, server_default="0"),
     Column("via", Text),
+    Column("places", Integer),
     never_reuse_ids=True,
 )
 """Polls. Unlike a vote, a poll decides nothing and has no roll.
@@ -282,6 +283,7 @@ quick_polls = table(
 - `withdrawn_at` is when the poll was deleted.
 - `rewordings` counts the edits that have changed what its buttons mean.
 - `via` is the name of the API token that posted it.
+- `places` is how many people can choose each option, if that is limited.
 """
 
 IS_REMOVED_POLL = text("withdrawn_at IS NOT NULL")

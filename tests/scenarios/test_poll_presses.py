@@ -46,12 +46,12 @@ def test_slack_shows_a_note_that_its_own_buttons_replace(stage: Town) -> None:
     second = press_in_slack(stage, person, poll, "Stall")[-1]
     third = press_in_slack(stage, person, poll, "Clean-up")
     note = stage.slack.ephemerals(TEAM, person.user)[-1]
-    removed = press_in_slack(stage, person, note, "Remove Set-up")
+    removed = press_in_slack(stage, person, note, "Deselect Set-up")
 
-    assert second == "You chose Set-up and Stall.\n[Remove Set-up]  [Remove Stall]"
+    assert second == "You chose Set-up and Stall.\n[Deselect Set-up]  [Deselect Stall]"
     assert third[-1].startswith("You can choose up to 2 of the options.")
     assert third[-1].endswith(second)
-    assert removed == [*third[:-1], "You chose Stall.\n[Remove Stall]"]
+    assert removed == [*third[:-1], "You chose Stall.\n[Deselect Stall]"]
     until(lambda: "Set-up  [Choose]\n░░░░░░░░░░ 0\n" in stage.slack.text_of(poll))
     assert f"Stall  [Choose]\n██████████ 1 · {person.name}\n" in stage.slack.text_of(poll)
     assert labels(poll.blocks)[:3] == ["Set-up", "Stall", "Clean-up"]
@@ -79,8 +79,8 @@ def test_teams_answers_a_press_with_the_poll_and_a_line(
     town.rests()
 
     assert "You can choose up to 2 of the options." in member.presses("Clean-up", "Which jobs")
-    assert {"Stall", "Remove Stall"} <= {*buttons(poll.seen_by(member.user))}
-    removed = member.presses("Remove Stall", "Which jobs")
+    assert {"Clean-up", "Deselect Stall"} <= {*buttons(poll.seen_by(member.user))}
+    removed = member.presses("Deselect Stall", "Which jobs")
 
     assert removed.startswith("Which jobs?")
     assert removed.endswith("You chose Set-up.")

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import pytest
 from sqlalchemy import update
 
-from bot.domain.votes.quick_polls import QuickPoll, count_answers
+from bot.domain.votes.quick_polls import PollSettings, QuickPoll, count_answers
 from bot.ports import Transaction
 from bot.requests import Hints
 from store.schema.votes import quick_counts
@@ -75,7 +75,9 @@ def test_the_names_of_an_option_are_not_those_of_a_similar_number(database: Data
     database.run(ask_poll)
     options = [f"Table {number}" for number in range(1, 13)]
     poll = database.run(
-        lambda tx: tx.quick_polls.add(1, "Where?", options, START + DAY, conversation_id=1, several=several)
+        lambda tx: tx.quick_polls.add(
+            1, "Where?", options, START + DAY, conversation_id=1, settings=PollSettings(several)
+        )
     )
     answers = {1: [12], 2: [1, 2, 11] if several else [2], 3: [1], 4: [2]}
     database.run(lambda tx: [tx.quick_polls.set_answer(poll.id, *answer) for answer in answers.items()])

@@ -112,7 +112,7 @@ def test_somebody_with_only_mail_gets_the_dates_and_their_buttons(led: Timely) -
     assert "ana@example.org: Next call?" in post.sent()
     first, second, *others = list_labels(post.mailbox.taken[-1][1])
     assert (first, second) == ("Thu, 17 Sept, 15:00 UTC", "Fri, 18 Sept, 10:00 UTC")
-    assert others == ["See who answered", "Withdraw my answer"]
+    assert others == ["See who answered"]
 
 
 @pytest.mark.parametrize(

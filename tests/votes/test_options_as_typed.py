@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.expecting import expect
-from bot.domain.votes.quick_polls import DEFAULT_POLL_DURATION, QuickPoll
+from bot.domain.votes.quick_polls import DEFAULT_POLL_DURATION, PollSettings, QuickPoll
 from bot.requests import Args
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
@@ -102,7 +102,7 @@ def test_a_stored_poll_of_times_keeps_its_meaning(club: ChatClub) -> None:
             times,
             datetime(2026, 9, 1, 15, 45, tzinfo=UTC),
             conversation_id=first.conversation_id,
-            several=True,
+            settings=PollSettings(several=True),
             dates=True,
             group_id=first.group_id,
         )

@@ -10,6 +10,7 @@ from bot.domain.high_water import Removal
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.groups.removals import reapply_removals
 from bot.requests import Reply
+from bot.views import OptionRows
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.office import WORDS, as_form, read_untouched
@@ -133,7 +134,7 @@ def test_a_secretary_ends_a_poll_of_another_conversation_without_reading_it(club
 
 def test_a_poll_says_that_names_are_visible_and_can_be_repeated_once_closed(club: ChatClub) -> None:
     assert "Names are visible" in club.read_all()
-    assert list_labels(club, "Lee") == ["Pizza", "Shushi", "See who answered", "Withdraw my answer"]
+    assert list_labels(club, "Lee") == ["Pizza", "Shushi", "See who answered"]
 
     club.chats("Sam", "endpoll 1", "C1")
 
@@ -158,7 +159,10 @@ def test_an_old_button_counts_only_if_it_still_means_the_same(
 
     assert len(club.do(lambda tx: tx.quick_polls.answers(1))) == counted
     assert ("has been edited" in read_view(answer)) == (not counted)
-    club.chats("Lee", club.chats("Lee", "poll show 1", "C1").buttons[1], "C1")
+    (options,) = (
+        part for part in club.chats("Lee", "poll show 1", "C1").body if isinstance(part, OptionRows)
+    )
+    club.chats("Lee", expect(options.rows[1].button), "C1")
     assert list(club.do(lambda tx: tx.quick_polls.answers(1)).values()) == [(2,)]
 
 

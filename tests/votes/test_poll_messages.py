@@ -107,7 +107,7 @@ def test_a_private_request_shows_no_counts_before_the_close(club: ChatClub) -> N
     answered = club.presses("Lee", request, "Fri, 18 Sept, 10:00 UTC")
 
     assert [(row.count, row.names) for row in find_rows(answered).rows] == [(None, ""), (None, "")]
-    assert "You chose 2026-09-18 10:00 UTC.\n[Remove Fri, 18 Sept, 10:00]" in read_view(answered)
+    assert "You chose 2026-09-18 10:00 UTC.\n[Deselect Fri, 18 Sept, 10:00]" in read_view(answered)
 
 
 def test_a_stale_button_for_removing_changes_no_other_choice(club: ChatClub) -> None:
@@ -115,9 +115,9 @@ def test_a_stale_button_for_removing_changes_no_other_choice(club: ChatClub) -> 
     stale = club.presses("Lee", poll, "Mon", "C1")
     club.presses("Lee", poll, "Wed", "C1")
 
-    assert "You chose Wed." in read_view(club.presses("Lee", stale, "Remove Mon", "C1"))
+    assert "You chose Wed." in read_view(club.presses("Lee", stale, "Deselect Mon", "C1"))
     club.chats("Kim", "endpoll 1", "C1")
-    assert club.presses("Lee", stale, "Remove Mon", "C1").title == "This poll is closed"
+    assert club.presses("Lee", stale, "Deselect Mon", "C1").title == "This poll is closed"
     assert [*club.do(lambda tx: tx.quick_polls.answers(1)).values()] == [(2,)]
 
 
@@ -127,7 +127,7 @@ def test_a_button_for_removing_does_nothing_once_the_options_are_reworded(club: 
     club.chats("Kim", 'editpoll 1 "Day?" "Tue" "Wed"', "C1")
     club.chats("Kim", "answer 1 1", "C1")
 
-    assert club.presses("Kim", stale, "Remove Mon", "C1").title == "This poll has been edited"
+    assert club.presses("Kim", stale, "Deselect Mon", "C1").title == "This poll has been edited"
     assert [*club.do(lambda tx: tx.quick_polls.answers(1)).values()] == [(1,)]
 
 

@@ -18,6 +18,7 @@ DEFAULT_POLL_DURATION = timedelta(days=3)
 MIN_POLL_DURATION = timedelta(minutes=1)
 MAX_POLL_DURATION = timedelta(days=90)
 MAX_POLL_OPTIONS = 20
+MAX_PLACES = 10_000
 MAX_NAMES_PER_OPTION = 5
 """How many people a poll's message names for each option."""
 DATE_POLL_LEAD_TIME = timedelta(days=1)
@@ -42,6 +43,24 @@ class Tally(NamedTuple):
     """How many people have answered."""
     counts: Sequence[int]
     """How many people chose each option, in the order of the options."""
+
+
+@dataclass(frozen=True, slots=True)
+class PollSettings:
+    """How a poll is answered. `QuickPoll` explains the fields."""
+
+    several: bool = False
+    most_choices: int | None = None
+    anonymous: bool = False
+    allows_additions: bool = False
+    places: int | None = None
+
+    def find_choice_limit(self, option_count: int) -> int | None:
+        """Returns `most_choices` if there are more options than that, otherwise None."""
+        return self.most_choices if self.most_choices and self.most_choices < option_count else None
+
+
+DEFAULT_SETTINGS = PollSettings()
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +97,14 @@ class QuickPoll:
     """Whether a secretary who is not its author has closed it early."""
     via: str | None = None
     """The name of the API token that posted it."""
+    places: int | None = None
+    """How many people can choose each option, if that is limited."""
+
+    @property
+    def settings(self) -> PollSettings:
+        return PollSettings(
+            self.several, self.most_choices, self.anonymous, self.allows_additions, self.places
+        )
 
     @property
     def options_by_number(self) -> Mapping[int, str]:
@@ -86,10 +113,11 @@ class QuickPoll:
 
     @property
     def choice_limit(self) -> int | None:
-        """`most_choices` if there are more options than that, otherwise None."""
-        if self.most_choices and self.most_choices < len(self.options_by_number):
-            return self.most_choices
-        return None
+        return self.settings.find_choice_limit(len(self.options_by_number))
+
+    def is_full(self, count: int) -> bool:
+        """Whether an option that this many people have chosen has no place left."""
+        return self.places is not None and count >= self.places
 
     @property
     def confirms_answers(self) -> bool:
@@ -107,11 +135,7 @@ class QuickPoll:
     def is_duplicate_of(self, other: QuickPoll) -> bool:
         """Whether both polls have the same group, question, options and settings."""
         is_worded_alike = (self.question, self.options) == (other.question, other.options)
-        return is_worded_alike and self._settings == other._settings and self.group_id == other.group_id
-
-    @property
-    def _settings(self) -> tuple[object, ...]:
-        return self.several, self.choice_limit, self.anonymous, self.allows_additions
+        return is_worded_alike and self.settings == other.settings and self.group_id == other.group_id
 
     def is_open(self, now: datetime) -> bool:
         return self.closed_at is None and now < self.closes_at

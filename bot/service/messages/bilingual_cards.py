@@ -92,13 +92,14 @@ def _find_addition(left: Text, right: Text) -> tuple[Text, ...]:
 
 
 def _join_rows(left: OptionRow, right: OptionRow) -> OptionRow:
-    """Joins the labels of a poll's option if both are plain text.
+    """Joins the status of a poll's option, and its labels if both are plain text.
 
-    Otherwise the first language's row stays.
+    The rest stays in the first language.
     """
+    row = replace(left, status=_join_labels(left.status, right.status))
     if isinstance(left.label, str) and isinstance(right.label, str):
-        return replace(left, label=_join_labels(left.label, right.label))
-    return left
+        return replace(row, label=_join_labels(left.label, right.label))
+    return row
 
 
 def _join_pair(left: tuple[str, Spans], right: tuple[str, Spans]) -> tuple[str, Spans]:

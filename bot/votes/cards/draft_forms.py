@@ -76,6 +76,8 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
     deadline_hint = l10n.say(
         "If you leave this blank, the poll will stay open for {time}.", time=DEFAULT_POLL_DURATION
     )
+    places_hint = l10n.words("For rotas and sign-ups. Leave blank for no limit.")
+    rare_names = ("several", "limit", "places", "anonymous", "additions")
     return Form(
         l10n.words("New poll"),
         "askgroup",
@@ -86,6 +88,13 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
             _build_deadline(plain(deadline_hint), values, l10n),
             _build_checkbox("several", l10n.words("Allow multiple answers"), values),
             Line("limit", l10n.words("Maximum answers per person"), values.get("limit", ""), optional=True),
+            Line(
+                "places",
+                l10n.words("Places per option"),
+                values.get("places", ""),
+                places_hint,
+                optional=True,
+            ),
             _build_checkbox("anonymous", l10n.words("Hide voters’ names"), values),
             _build_checkbox("additions", l10n.words("Allow anyone to add options"), values),
         ),
@@ -99,7 +108,7 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
                 Style.MUTED,
             ),
         ),
-        folded=tuple(name for name in ("several", "limit", "anonymous", "additions") if not values.get(name)),
+        folded=tuple(name for name in rare_names if not values.get(name)),
     )
 
 

@@ -47,15 +47,26 @@ def join_spans(spans: Iterable[views.Span], separator: str) -> views.Spans:
 
 
 def render_rows(
-    tx: Transaction, poll: QuickPoll, tally: Tally | None, zone: str, l10n: Localizer
+    tx: Transaction,
+    poll: QuickPoll,
+    tally: Tally | None,
+    zone: str,
+    l10n: Localizer,
+    own_answer: Sequence[int] | None = None,
 ) -> list[views.Element]:
     """Renders a row for each option, and a menu if there are too many for buttons.
 
-    Without a `tally`, the rows have no counts or bars.
+    Without a `tally`, the rows have no counts or bars. `own_answer` is None for a shared card, on which every
+    option keeps its button. A private card has none for an option that is full or already chosen.
     """
     labels = name_options(poll, l10n, zone)
+    statuses = _describe_statuses(tx, poll, tally, own_answer or (), l10n)
     available_numbers = poll.list_available_options(tx.now) if poll.is_open(tx.now) else ()
-    buttons = {n: views.Button(labels[n], "answer", poll.build_answer_args(n)) for n in available_numbers}
+    buttons = {
+        number: views.Button(labels[number], "answer", poll.build_answer_args(number))
+        for number in available_numbers
+        if own_answer is None or number not in statuses
+    }
     has_menu = len(labels) > MAX_OPTION_BUTTONS
     dates = poll.times_by_number
     rows = []
@@ -66,19 +77,33 @@ def render_rows(
         if count and not poll.anonymous:
             names = l10n.join_some(tx.quick_polls.list_some_voter_names(poll, number), count)
         button = None if has_menu else buttons.get(number)
-        rows.append(views.OptionRow(label, count, names, button))
+        count_text = ""
+        if poll.places and count is not None:
+            count_text = l10n.words("{taken} of {places}", taken=count, places=poll.places)
+        rows.append(views.OptionRow(label, count, names, button, count_text, statuses.get(number, "")))
     choose_label = l10n.words("Choose")
-    respondent_count = tally.people if tally else 0
-    options = views.OptionRows(tuple(rows), respondent_count, l10n.language, choose_label)
+    full_bar = poll.places or (tally.people if tally else 0)
+    options = views.OptionRows(tuple(rows), full_bar, l10n.language, choose_label)
     if has_menu:
         return [options, views.Actions(tuple(buttons.values()), menu=choose_label)]
     return [options]
 
 
+def _describe_statuses(
+    tx: Transaction, poll: QuickPoll, tally: Tally | None, own_answer: Sequence[int], l10n: Localizer
+) -> dict[int, str]:
+    """Says by number which options the reader has chosen, and which others are full."""
+    statuses = {}
+    if poll.places:
+        counts = (tally or tx.quick_polls.tally(poll)).counts
+        statuses = {n: l10n.words("Full") for n, count in enumerate(counts, 1) if poll.is_full(count)}
+    return statuses | {number: l10n.words("Your answer") for number in own_answer}
+
+
 def render_chosen_options(
     poll: QuickPoll, numbers: Sequence[int], reader: Member, l10n: Localizer
 ) -> tuple[views.Text, views.Actions]:
-    """Says which options the reader chose, with a button to remove each. `numbers` must not be empty."""
+    """Says which options the reader chose, with a button to deselect each. `numbers` must not be empty."""
     *others, last = numbers
     option_names = join_options(poll, [last], separator="")
     if others:
@@ -89,7 +114,7 @@ def render_chosen_options(
     for number in numbers:
         option = _name_briefly(poll, number, reader, l10n)
         buttons.append(
-            l10n.button("Remove {option}", "unanswer", *poll.build_answer_args(number), option=option)
+            l10n.button("Deselect {option}", "unanswer", *poll.build_answer_args(number), option=option)
         )
     return l10n.text("You chose {options}.", options=option_names), views.Actions(tuple(buttons))
 

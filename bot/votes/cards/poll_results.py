@@ -31,6 +31,9 @@ MAX_CALL_BUTTONS = 5
 def render_poll_result(poll: QuickPoll, tally: Tally, now: datetime, l10n: Localizer) -> views.Text:
     if not any(tally.counts):
         return l10n.text("Nobody answered.")
+    if poll.places:  # a sign-up has no winner
+        places = poll.places * len(poll.options_by_number)
+        return l10n.text("Places taken: {taken} of {places}.", taken=sum(tally.counts), places=places)
     if poll.dates:
         return l10n.paragraph(*_describe_winning_dates(poll, tally, now, l10n))
     winners = poll.list_winners(tally.counts, now)

@@ -68,15 +68,16 @@ def _render_open(
     tx: Transaction, poll: QuickPoll, tally: Tally | None, reader: Member | None, l10n: Localizer
 ) -> Iterator[views.Element]:
     asker = tx.people.member(poll.asker_id)
-    yield from render_rows(tx, poll, tally, (reader or asker).zone, l10n)
-    respondents = tally.people if tally else 0
+    own_answer = tx.quick_polls.get_answer(poll.id, reader.id) if reader else None
+    yield from render_rows(tx, poll, tally, (reader or asker).zone, l10n, own_answer)
+    respondents = tally.people if tally and not poll.places else 0
     yield _render_footer(tx, poll, asker, respondents, l10n)
-    buttons = _build_menu(tx, poll, reader, l10n)
+    buttons = _build_menu(tx, poll, reader, l10n, can_withdraw=reader is None or bool(own_answer))
     if poll.allows_additions and len(poll.options_by_number) < MAX_POLL_OPTIONS:
         buttons = (l10n.button("Add an option", "addoption", str(poll.id), form=True), *buttons)
     yield views.Actions(buttons)
-    if reader and (numbers := tx.quick_polls.get_answer(poll.id, reader.id)):
-        yield from render_chosen_options(poll, numbers, reader, l10n)
+    if reader and own_answer:
+        yield from render_chosen_options(poll, own_answer, reader, l10n)
     if reminder := build_remind_buttons(tx, poll, reader, l10n):
         yield views.Actions(reminder)
 
@@ -96,7 +97,7 @@ def _render_closed(
     yield l10n.paragraph(*facts, style=views.Style.MUTED)
     reader_id = reader.id if reader else None
     # After a date poll, the group can schedule its call (its meeting) on the winning date.
-    offers_call = poll.dates and may_schedule_call(tx, poll, reader_id)
+    offers_call = poll.dates and not poll.places and may_schedule_call(tx, poll, reader_id)
     call_buttons = build_poll_call_buttons(tx, poll, tally, zone, l10n) if offers_call else ()
     yield views.Actions((*call_buttons, *_build_menu(tx, poll, reader, l10n)))
 
@@ -195,7 +196,7 @@ def _can_repeat(tx: Transaction, poll: QuickPoll, reader: Member | None) -> bool
 
 
 def _build_menu(
-    tx: Transaction, poll: QuickPoll, reader: Member | None, l10n: Localizer
+    tx: Transaction, poll: QuickPoll, reader: Member | None, l10n: Localizer, *, can_withdraw: bool = False
 ) -> tuple[views.Button, ...]:
     """Builds the buttons that few people need. They are muted, so a platform with a menu puts them there."""
     number = str(poll.id)
@@ -207,7 +208,7 @@ def _build_menu(
         buttons.append(l10n.button("See who answered", "answers", number, style=muted))
     elif is_open and reader is None:
         buttons.append(l10n.button("Show my answer", "answers", number, "own", style=muted))
-    if is_open:
+    if can_withdraw:
         buttons.append(l10n.button("Withdraw my answer", "unanswer", number, style=muted))
     if not is_open and _can_repeat(tx, poll, reader):
         buttons.append(l10n.button("Repeat poll", "repoll", number, style=muted))

@@ -14,7 +14,7 @@ from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.quick_polls import MAX_POLL_DURATION, QuickPoll, change_answer
 from bot.requests import Reply
 from bot.views import Card
@@ -120,18 +120,24 @@ def _store_answer(ctx: Context, change: Callable[[QuickPoll, tuple[int, ...]], t
     # This lock keeps the options unchanged, but does not block other people's answers.
     ctx.tx.quick_polls.lock_shared(ctx.number("poll"))
     poll = find_poll(ctx)
+    if poll.places:
+        ctx.tx.quick_polls.lock_places(poll, ctx.member.id)
     old_answer = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
     try:
         refuse_closed_poll(ctx, poll)
         _refuse_old_wording(ctx, poll)
-        new_answer = change(poll, old_answer)
+        _replace_answer(ctx, poll, old_answer, change(poll, old_answer))
     except Refusal as refusal:
         if not _is_pressed_in_chat(ctx):
             raise
         return _build_private_note(ctx, poll, refusal)
-    if new_answer != old_answer:
-        ctx.tx.quick_polls.set_answer(poll.id, ctx.member.id, new_answer)
     return _confirm_answer(ctx, poll)
+
+
+def _replace_answer(ctx: Context, poll: QuickPoll, old: tuple[int, ...], new: tuple[int, ...]) -> None:
+    if new != old and not ctx.tx.quick_polls.set_answer(poll.id, ctx.member.id, new, poll.places):
+        remedy = phrase("Your answer has not been changed.") if old else None
+        raise Refusal("This option is full.", remedy=remedy)
 
 
 @router.command(
@@ -257,10 +263,7 @@ def repoll(ctx: Context) -> Reply:
         [*original.options_by_number.values()],
         ctx.now + duration,
         conversation_id=conversation_id,
-        several=original.several,
-        most_choices=original.most_choices,
-        anonymous=original.anonymous,
-        allows_additions=original.allows_additions,
+        settings=original.settings,
         group_id=original.group_id,
     )
     return post_poll(ctx, poll)

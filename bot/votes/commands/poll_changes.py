@@ -2,7 +2,7 @@
 
 The question and options can be reworded only until somebody else answers or adds an option. Once the poll has
 been emailed, the existing options cannot be reworded either. The author can still add options, remove those
-that other people have added, and change the deadline.
+that other people have added, and change the deadline and the number of places.
 
 Three names are alike:
 
@@ -27,7 +27,7 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import read_number
-from bot.domain.votes.quick_polls import QuickPoll, check_options, remove_options
+from bot.domain.votes.quick_polls import QuickPoll, check_options, count_answers, remove_options
 from bot.requests import Reply
 from bot.views import Element, Form, Strong, Style
 from bot.votes.cards import quick_polls as cards
@@ -40,10 +40,11 @@ from bot.votes.commands.poll_lookup import (
     find_editable_poll,
     list_latest_polls,
 )
-from bot.votes.commands.quick_polls import ADDITIONS_PARAM, read_poll_deadline
+from bot.votes.commands.quick_polls import read_poll_deadline
 from bot.votes.date_options import convert_to_iso_times
 from bot.votes.poll_notices import read_poll_email_times
 from bot.votes.poll_posting import schedule_poll_close
+from bot.votes.poll_settings import ADDITIONS_PARAM, PLACES_PARAM, read_places
 from bot.votes.question_params import DEADLINE_PARAM, OPTIONS_PARAM, QUESTION_PARAM, read_question
 
 router = Router()
@@ -115,8 +116,15 @@ def _read_saved(ctx: Context) -> StoredValues:
     options = "\n".join(_format_options(ctx, poll))
     closes = format_local_time(poll.closes_at, ctx.member.zone)
     additions = ADDITIONS_PARAM.keyword if poll.allows_additions else ""
+    places = str(poll.places or "")
     return StoredValues(
-        {"question": poll.question, "options": options, "closes": closes, "additions": additions}
+        {
+            "question": poll.question,
+            "options": options,
+            "closes": closes,
+            "additions": additions,
+            "places": places,
+        }
     )
 
 
@@ -142,7 +150,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         inputs = [question_param, replace(OPTIONS_PARAM, optional=False, hint=ADDED_OPTIONS_PARAM.hint)]
         intro = ()
     additions_param = replace(ADDITIONS_PARAM, is_rare=False)  # the form would collapse a rare input
-    params = (EDITABLE_POLL_PARAM, *inputs, NEW_DEADLINE_PARAM, additions_param)
+    params = (EDITABLE_POLL_PARAM, *inputs, NEW_DEADLINE_PARAM, PLACES_PARAM, additions_param)
     return build_form(ctx, replace(ctx.command, params=params), values, intro)
 
 
@@ -158,6 +166,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         ADDED_OPTIONS_PARAM,
         REMOVALS_PARAM,
         NEW_DEADLINE_PARAM,
+        PLACES_PARAM,
         ADDITIONS_PARAM,
     ),
     title="Edit poll",
@@ -177,6 +186,7 @@ def edit_poll(ctx: Context) -> Reply:
     poll = _remove_options(ctx, poll)
     poll = _add_options(ctx, poll)
     poll = _change_settings(ctx, poll)
+    poll = _change_places(ctx, poll)
     has_lost_answer = _move_own_answer(ctx, old_poll, poll)
     ctx.tx.quick_polls.change(poll)
     schedule_poll_close(ctx, poll)
@@ -187,12 +197,16 @@ def edit_poll(ctx: Context) -> Reply:
         cards.render_options(poll, ctx.l10n),
         ctx.muted("Voting closes {at}.", at=poll.closes_at),
     ]
+    if poll.places:
+        body.append(ctx.muted("Places per option: {places}", places=poll.places))
     if has_lost_answer:
         body.append(ctx.l10n.text("An option that you chose has changed. You will need to answer again."))
     # Plenary asks this only if the command was guessed, and then rolls back the changes above.
     ctx.propose(ctx.l10n.words("Save changes to this poll?"), *body, yes=ctx.l10n.words("Save poll"))
-    # People who got the poll by email need a correction if anything but `allows_additions` has changed.
-    needs_correction = replace(poll, allows_additions=old_poll.allows_additions) != old_poll
+    # People who got the poll by email need a correction if more than these two settings has changed.
+    needs_correction = (
+        replace(poll, allows_additions=old_poll.allows_additions, places=old_poll.places) != old_poll
+    )
     correction_offer = offer_correction(ctx, poll) if needs_correction else ()
     # With `quotes`, this reply is edited when the poll's text changes.
     return ctx.show(ctx.l10n.words("Poll updated"), *body, *correction_offer, quotes=Key.POLL.of(poll.id))
@@ -221,6 +235,23 @@ def _change_settings(ctx: Context, poll: QuickPoll) -> QuickPoll:
     if ctx.text("closes") not in ("", current_deadline):
         poll = replace(poll, closes_at=read_poll_deadline(ctx, options=()))
     return poll
+
+
+@blame_parameter("places")
+def _change_places(ctx: Context, poll: QuickPoll) -> QuickPoll:
+    """Returns the poll with the request's number of places. Only a form can remove the limit."""
+    places = read_places(ctx)
+    if places is None:
+        return replace(poll, places=None) if ctx.request.args.fields else poll
+    counts = count_answers(poll, ctx.tx.quick_polls.answers(poll.id).values())
+    taken = max(counts[number - 1] for number in poll.options_by_number)
+    if places < taken:
+        raise Refusal(
+            "{taken} people have already chosen one of the options.",
+            taken=taken,
+            remedy=phrase("Enter {taken} or more.", taken=taken),
+        )
+    return replace(poll, places=places)
 
 
 @blame_parameter("options")

@@ -10,7 +10,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from bot.commands.command import Param, Takes
 from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.params import GROUP_PARAM
@@ -34,10 +33,11 @@ from bot.domain.votes.quick_polls import (
 from bot.requests import Args, Reply
 from bot.views import Button, Form
 from bot.votes.cards.draft_forms import build_poll_form
-from bot.votes.date_options import convert_to_iso_times, list_start_times, read_dates
+from bot.votes.date_options import convert_to_iso_times, list_start_times
 from bot.votes.new_votes import list_pollable_groups, list_vote_offers
 from bot.votes.options import build_options
 from bot.votes.poll_posting import post_poll, render_conversation_only_note, show_posted_poll
+from bot.votes.poll_settings import POLL_SETTING_PARAMS, read_settings
 from bot.votes.question_params import (
     DEADLINE_PARAM,
     OPTIONS_PARAM,
@@ -62,21 +62,21 @@ def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group
         checked_options = check_options(dates or options)
     conversation_id = get_conversation_id(ctx)
     group_id = group.id if group else None
-    limit = _read_limit(ctx)
-    several = _allows_several_answers(ctx, limit, options)
-    max_choices = limit if limit > 1 else None
-    anonymous = bool(ctx.text("anonymous"))
-    allows_additions = bool(ctx.text("additions"))
+    settings = read_settings(ctx, options)
     closes_at = read_poll_deadline(ctx, options)
 
     for earlier in list_just_started_polls(ctx):
-        content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
-        has_same_content = content == (question, checked_options, group_id, conversation_id)
-        flags = (earlier.several, earlier.most_choices, earlier.anonymous, earlier.allows_additions)
-        has_same_flags = flags == (several, max_choices, anonymous, allows_additions)
+        content = (
+            earlier.question,
+            earlier.options,
+            earlier.settings,
+            earlier.group_id,
+            earlier.conversation_id,
+        )
+        has_same_content = content == (question, checked_options, settings, group_id, conversation_id)
         has_same_deadline = abs(closes_at - earlier.closes_at) <= DUPLICATE_WINDOW
         # `via` names the API token that started a poll, if any. A token's polls never count as duplicates.
-        if has_same_content and has_same_flags and has_same_deadline and ctx.can_be_duplicate(earlier.via):
+        if has_same_content and has_same_deadline and ctx.can_be_duplicate(earlier.via):
             return show_posted_poll(ctx, earlier)
 
     poll = ctx.tx.quick_polls.add(
@@ -85,10 +85,7 @@ def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group
         checked_options,
         closes_at,
         conversation_id=conversation_id,
-        several=several,
-        most_choices=max_choices,
-        anonymous=anonymous,
-        allows_additions=allows_additions,
+        settings=settings,
         dates=bool(dates),
         group_id=group_id,
         via=ctx.token_name,
@@ -96,17 +93,6 @@ def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group
     _pin_wording(ctx, poll, options)
     straw_poll_button = _offer_straw_poll(ctx, poll, group, options) if group else None
     return post_poll(ctx, poll, straw_poll_button)
-
-
-def _allows_several_answers(ctx: Context, limit: int, options: Sequence[str]) -> bool:
-    """Whether a person may choose several options.
-
-    If the request has a `limit`, that decides. Otherwise they may if it has `--several`, or if the options
-    are dates.
-    """
-    if limit:
-        return limit > 1
-    return bool(ctx.text("several")) or bool(read_dates(ctx, options))
 
 
 def _pin_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
@@ -149,6 +135,7 @@ def _fits_profile(ctx: Context, poll: QuickPoll, options: Sequence[str], profile
         return False
     return not (
         poll.most_choices
+        or poll.places
         or poll.allows_additions
         or (poll.anonymous and profile.secrecy is Secrecy.OPEN)
         or (poll.several and profile.kind is not Kind.APPROVAL)
@@ -160,14 +147,6 @@ def list_just_started_polls(ctx: Context) -> list[QuickPoll]:
     """Returns the sender's open polls that are so recent that this request may be a repeat of one."""
     recent_polls = ctx.tx.quick_polls.list_by_asker(ctx.member.id, ctx.now - DUPLICATE_WINDOW)
     return [poll for poll in recent_polls if poll.is_open(ctx.now)]
-
-
-@blame_parameter("limit")
-def _read_limit(ctx: Context) -> int:
-    """Returns how many options one person may choose, or 0 if the request does not say."""
-    if "limit" in ctx.values and not ctx.number("limit"):
-        raise Refusal("The limit must be a number of 1 or more.")
-    return ctx.number("limit")
 
 
 @blame_parameter("group")
@@ -200,26 +179,6 @@ def read_poll_deadline(ctx: Context, options: Sequence[str]) -> datetime:
             remedy="Choose a different deadline.",
         )
     return closes_at
-
-
-SEVERAL_PARAM = Param(
-    "several", Takes.FLAG, "Allow multiple answers", optional=True, keyword="--several", is_rare=True
-)
-LIMIT_PARAM = Param(
-    "limit", Takes.WORD, "Maximum answers per person", optional=True, keyword="--limit", is_rare=True
-)
-ANONYMOUS_PARAM = Param(
-    "anonymous", Takes.FLAG, "Hide voters’ names", optional=True, keyword="--anonymous", is_rare=True
-)
-ADDITIONS_PARAM = Param(
-    "additions",
-    Takes.FLAG,
-    "Allow anyone to add options",
-    optional=True,
-    keyword="--add-options",
-    is_rare=True,
-)
-POLL_SETTING_PARAMS = (SEVERAL_PARAM, LIMIT_PARAM, ANONYMOUS_PARAM, ADDITIONS_PARAM)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:

@@ -28,8 +28,9 @@ from bot.reading.wishes import read_introduced_text
 from bot.requests import Args
 from bot.votes.poll_wording import is_unmistakable, split_question
 
-POLL_SETTINGS = ("anonymous", "several", "limit")
+POLL_SETTINGS = ("anonymous", "several", "limit", "places")
 """Parameters of `poll`. The translation catalogues have their words, under “poll setting”."""
+_NUMBER_SETTINGS = ("limit", "places")
 _DELIMITED_WORD = re.compile(r"[(\[–—-][^?]*|[^?]*[)\]:]")
 """A word in brackets, after a dash or before a colon."""
 _SETTING_PUNCTUATION = "()[]{}*_,;.:!?¿"
@@ -44,7 +45,7 @@ class _TypedPoll(NamedTuple):
     quoted: set[str]
     """The passages in quotation marks."""
     settings: dict[str, str]
-    """For each setting, the value for its parameter: “--anonymous”, or the limit. "" if it is unclear."""
+    """For each setting, the value for its parameter: “--anonymous”, or a number. "" if it is unclear."""
     setting_indexes: set[int]
     has_unknown_flags: bool
     has_leftover_words: bool
@@ -209,8 +210,8 @@ def _find_settings(args: Args, line: Line) -> tuple[dict[str, str], set[int]]:
         name = _find_setting_name(typed_name, line.ctx)
         if name is None:
             continue
-        setting_indexes.add(index)
-        if name != "limit":
+        if name not in _NUMBER_SETTINGS:
+            setting_indexes.add(index)
             settings[name] = "" if value else f"--{name}"  # “anonymous=no” needs the form
             continue
         is_last = index + 1 == len(args.tokens)
@@ -218,7 +219,9 @@ def _find_settings(args: Args, line: Line) -> tuple[dict[str, str], set[int]]:
         if not value and next_word.isdecimal() and not args.is_quoted(index + 1):  # “limit 2”
             value = next_word
             setting_indexes.add(index + 1)
-        settings[name] = value
+        if value or name != "places":  # “Which places do we visit?” has no setting
+            setting_indexes.add(index)
+            settings[name] = value
     return settings, setting_indexes
 
 
@@ -228,7 +231,7 @@ def _are_settings_delimited(args: Args, setting_indexes: set[int], settings: Map
     A final “limit 2” needs none.
     """
     last = len(args.tokens) - 1
-    if settings.get("limit") == args.tokens[last]:
+    if args.tokens[last] in map(settings.get, _NUMBER_SETTINGS):
         setting_indexes = setting_indexes - {last - 1, last}
     return all(_DELIMITED_WORD.fullmatch(args.tokens[index]) for index in setting_indexes)
 
