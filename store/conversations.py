@@ -18,7 +18,7 @@ from bot.requests import ConversationKey
 from store.rosters import Rosters
 from store.schema.outgoing import drawings, slots
 from store.schema.people import conversations, identities
-from store.schema.votes import remarks
+from store.schema.votes import poll_schedules, quick_polls, remarks
 from store.statements.queries import matches_connection, matches_connection_parameters
 from store.statements.subject import Subject, cached_read
 
@@ -94,7 +94,7 @@ class Conversations(Subject):
             self._sql.execute(update(table).where(*conditions).values({message.name: new_reference}))
 
     def _merge_duplicate(self, duplicate_id: int, original_id: int) -> None:
-        """Moves a duplicate conversation's messages and remarks to the original, and deletes the duplicate.
+        """Moves a duplicate conversation's messages, remarks and polls to the original, and deletes it.
 
         If both have a message with the same key, the original's stays.
         """
@@ -102,7 +102,7 @@ class Conversations(Subject):
         self._sql.execute(
             delete(slots).where(slots.c.conversation_id == duplicate_id, slots.c.key.in_(original_keys))
         )
-        for table in (slots, remarks):
+        for table in (slots, remarks, quick_polls, poll_schedules):
             statement = update(table).where(table.c.conversation_id == duplicate_id)
             self._sql.execute(statement.values(conversation_id=original_id))
         Rosters(self._sql).delete(duplicate_id)

@@ -48,7 +48,7 @@ from store.schema.people import (
     members,
     organisations,
 )
-from store.schema.votes import quick_answers
+from store.schema.votes import muted_polls, quick_answers
 from store.sign_ups import delete_older_registrations
 from store.statements.sql import Sql
 
@@ -75,6 +75,7 @@ ONE_ROW_RULES: Mapping[Column[Any], OneRow] = {
     mailboxes.c.member_id: OneRow(),
     muted_calls.c.member_id: OneRow(("group_id",)),
     muted_news.c.member_id: OneRow(("group_id",)),
+    muted_polls.c.member_id: OneRow(("schedule_id",)),
     quick_answers.c.member_id: OneRow(("poll_id",), lambda row, other: row.c.at > other.c.at),
     seconders.c.organisation_id: OneRow(("candidate_id",)),
     wishes.c.member_id: OneRow(("group_id",), lambda row, other: row.c.id > other.c.id),

@@ -45,6 +45,7 @@ class QuickPolls(Subject):
         dates: bool = False,
         group_id: int | None = None,
         via: str | None = None,
+        schedule_id: int | None = None,
     ) -> QuickPoll:
         """Stores a new poll, which is open from now on.
 
@@ -61,6 +62,7 @@ class QuickPolls(Subject):
             "closes_at": closes_at,
             "group_id": group_id,
             "via": via,
+            "schedule_id": schedule_id,
         }
         poll = _read_poll(self._sql.insert_returning(quick_polls, **values))
         self._store_counts(poll, {})
@@ -88,6 +90,10 @@ class QuickPolls(Subject):
         self._purge_removed_options(poll)
         self._sql.execute(delete(quick_counts).filter_by(poll_id=poll.id))
         self._store_counts(poll, self.answers(poll.id))
+
+    def set_group(self, poll_id: int, group_id: int) -> None:
+        """Makes the poll of a conversation ask a group. Call `lock` first."""
+        self._sql.update(quick_polls, poll_id, group_id=group_id)
 
     def _purge_removed_options(self, poll: QuickPoll) -> None:
         # A removed option keeps its number, but is missing from `options_by_number`.
@@ -150,6 +156,12 @@ class QuickPolls(Subject):
         """Returns the polls that a member has opened after `since`."""
         conditions = (quick_polls.c.member_id == asker_id, quick_polls.c.opened_at > since)
         return self._list(_read_poll, select(quick_polls).where(*conditions))
+
+    def list_rounds(self, schedule_id: int, since: datetime, limit: int) -> Sequence[QuickPoll]:
+        """Returns the latest rounds of a recurring poll that opened after `since`, without deleted ones."""
+        query = select(quick_polls).filter_by(schedule_id=schedule_id)
+        rounds = query.where(quick_polls.c.opened_at > since, _IS_NOT_WITHDRAWN)
+        return self._list(_read_poll, rounds.order_by(quick_polls.c.id.desc()).limit(limit))
 
     def list_of_groups(self, group_ids: Collection[int], since: datetime) -> Sequence[QuickPoll]:
         """Returns these groups' polls that were open after `since`, newest first."""

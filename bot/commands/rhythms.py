@@ -92,8 +92,8 @@ def _find_rhythm_and_start_date(
     """Returns the indexes of the rhythm, and those of a start date that follows it where a topic could be."""
     rhythm_indexes: set[int] = set()
     start_date_indexes: set[int] = set()
-    for phrase in _find_phrases(args, layout.free, vocabulary):
-        following = _list_free_from(phrase.stop, layout.free)
+    for phrase in find_rhythm_phrases(args, layout.free, vocabulary):
+        following = list_free_from(phrase.stop, layout.free)
         tail = " ".join(args.tokens[index] for index in following)
         follows_link = phrase.start in layout.topic_after_link
         is_in_topic = follows_link or _begins_title(args, phrase, following, vocabulary)
@@ -109,7 +109,7 @@ def _find_rhythm_and_start_date(
     return rhythm_indexes, start_date_indexes
 
 
-def _list_free_from(start: int, free: set[int]) -> list[int]:
+def list_free_from(start: int, free: set[int]) -> list[int]:
     """Returns the indexes from `start` up to the next token that is not free."""
     return list(takewhile(lambda index: index in free, count(start)))
 
@@ -142,7 +142,7 @@ def _find_separate_end_date(
 ) -> list[int]:
     """Returns the indexes of an end date after the time or the link: “weekly Friday 11:00 until December”."""
     for start in sorted(free):
-        indexes = _list_free_from(start, free)
+        indexes = list_free_from(start, free)
         text = " ".join(args.tokens[index] for index in indexes)
         first_word = next(iter(split_normalised(text)), None)
         # A topic may follow the link too, so there only an “until” in lower case counts.
@@ -158,7 +158,7 @@ def _find_separate_end_date(
     return []
 
 
-def _find_phrases(args: Args, free: set[int], vocabulary: Vocabulary) -> Sequence[range]:
+def find_rhythm_phrases(args: Args, free: set[int], vocabulary: Vocabulary) -> Sequence[range]:
     """Returns the token indexes of each rhythm among the free tokens."""
     line = ""
     starts = []

@@ -120,11 +120,12 @@ from bot.votes.cards.officers import (
     VoteTied,
     VoteWithoutResult,
 )
+from bot.votes.cards.poll_schedules import PollScheduleStopped
 from bot.votes.cards.result_notices import OwnVoteResult, VoteResult
 from bot.votes.cards.room import VoteAwaitsQuorum
 from bot.votes.cards.version_choice import NewerVersionPublished
 from bot.votes.group_notices import GroupVoteOpened
-from bot.votes.poll_notices import DatePollClosed, PollCorrected, PollOpened, PollReminder
+from bot.votes.poll_notices import DatePollClosed, PollCorrected, PollOpened, PollReminder, PollRound
 from bot.votes.reminders import VoteOpened, VoteReminder
 
 REMINDER_KINDS: tuple[type[Reminder], ...] = (
@@ -246,6 +247,8 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     PollCorrected,
     PollOpened,
     PollReminder,
+    PollRound,
+    PollScheduleStopped,
     PrivacyAsked,
     PublishMinutesNotice,
     RemarkCut,

@@ -11,14 +11,14 @@ from datetime import datetime
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.votes.quick_polls import POLL_OPENED_KIND, POLL_REMINDER_KIND, QuickPoll
+from bot.domain.votes.quick_polls import POLL_OPENED_KIND, POLL_REMINDER_KIND, POLL_ROUND_KIND, QuickPoll
 from bot.facts.groups import is_in_poll
 from bot.facts.prompts import NEWS_LIFETIME
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
-from bot.views import Card, Text
+from bot.views import Actions, Card, Text
 from bot.votes.cards.quick_polls import render_private_poll
 
 
@@ -81,6 +81,26 @@ class PollOpened(PollRequest):
         return (expect(expect(tx.quick_polls.get(subject_id)).group_id),)
 
 
+class PollRound(PollOpened):
+    """Sends a round of a recurring poll, except to those who have turned it off or have paused reminders."""
+
+    name = POLL_ROUND_KIND
+    audience = Audience(if_away=IfAway.SKIP)
+
+    schedule_id: int
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        paused_until = ctx.reader.snoozed_until
+        is_paused = paused_until is not None and paused_until > ctx.tx.now
+        if is_paused or ctx.reader.id in ctx.tx.poll_schedules.list_muted_member_ids(self.schedule_id):
+            return None
+        card = super().render(ctx)
+        if card is None or ctx.tx.poll_schedules.get(self.schedule_id) is None:
+            return card
+        mute_button = ctx.l10n.button("Stop asking me", "mute-poll", str(self.schedule_id))
+        return replace(card, body=(*card.body, Actions((mute_button,))))
+
+
 class PollReminder(PollRequest):
     """The one reminder that a poll's author can send, also to the people in its channels."""
 
@@ -137,7 +157,8 @@ class DatePollClosed(PollNotice):
 
 def read_poll_email_times(tx: Transaction, poll_id: int) -> Mapping[int, datetime]:
     """Maps the id of each member who got the poll by email to the time of their latest such email."""
-    return tx.messages.map_last_email_times((PollOpened.name, PollReminder.name, PollCorrected.name), poll_id)
+    kinds = (PollOpened.name, PollRound.name, PollReminder.name, PollCorrected.name)
+    return tx.messages.map_last_email_times(kinds, poll_id)
 
 
 def send_date_poll_result(tx: Transaction, poll: QuickPoll) -> None:

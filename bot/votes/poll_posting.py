@@ -15,36 +15,41 @@ from bot.domain.votes.quick_polls import POLL_SENDING_INTERVAL, QuickPoll
 from bot.facts.groups import list_polled_ids
 from bot.facts.privacy import is_hidden_from_channel
 from bot.notifications.reach import find_reach, render_reach
+from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.views import Button, Strong, Text
 from bot.votes.cards.poll_options import name_options
-from bot.votes.cards.quick_polls import is_in_channel, render_poll
+from bot.votes.cards.quick_polls import is_in_channel, render_group_offer, render_poll
 from bot.votes.poll_notices import PollOpened, PollReminder
 from bot.votes.poll_rights import may_send_poll_privately
 from bot.votes.poll_settings import render_settings
 
 
-def post_poll(ctx: Context, poll: QuickPoll, alternative: Button | None = None) -> Reply:
+def post_poll(ctx: Context, poll: QuickPoll, *extras: Text | Button | None) -> Reply:
     """Shows a poll to the people whom it asks. Private messages need the sender's confirmation first.
 
-    `alternative` is a button for the preview of a group's poll, which asks the question in another way.
+    `extras` go into the preview of a group's poll, such as a button that asks the question in another way.
     """
-    group = None if poll.group_id is None else ctx.tx.groups.get(poll.group_id)
-    channels = ctx.tx.conversations.list_followers(group.id) if group else ()
-    if group is None:
+    if poll.group_id is None:
         _preview_poll(ctx, poll, render_conversation_only_note(ctx))
-    elif not may_send_poll_privately(ctx.tx, poll, ctx.member):
-        _preview_poll(ctx, poll, _render_no_messages_note(ctx, poll), alternative)
+    elif not may_send_poll_privately(ctx.tx, poll.group_id, ctx.member):
+        _preview_poll(ctx, poll, _render_no_messages_note(ctx, poll), *extras)
     else:
-        _send_poll(ctx, poll, group, alternative)
-    schedule_poll_close(ctx, poll)
+        _send_poll(ctx, poll, ctx.tx.groups.get(poll.group_id), *extras)
+    schedule_poll_close(ctx.tx, poll)
+    show_poll_in_channels(ctx.tx, poll, is_shown_at_origin=can_show_here(ctx, poll))
+    return show_posted_poll(ctx, poll)
+
+
+def show_poll_in_channels(tx: Transaction, poll: QuickPoll, *, is_shown_at_origin: bool) -> None:
+    """Queues the poll for its group's channels, and perhaps for the conversation in which it was created."""
+    channels = tx.conversations.list_followers(poll.group_id) if poll.group_id else ()
     channel_ids = [channel.id for channel in channels]
-    if can_show_here(ctx, poll):
+    if is_shown_at_origin:
         channel_ids.append(poll.conversation_id)
     for conversation_id in dict.fromkeys(channel_ids):
-        ctx.tx.slots.show(Key.POLL.of(poll.id), conversation_id, urgency=0)  # 0 is the most urgent
-    return show_posted_poll(ctx, poll)
+        tx.slots.show(Key.POLL.of(poll.id), conversation_id, urgency=0)  # 0 is the most urgent
 
 
 def can_show_here(ctx: Context, poll: QuickPoll) -> bool:
@@ -54,15 +59,18 @@ def can_show_here(ctx: Context, poll: QuickPoll) -> bool:
 
 
 def show_posted_poll(ctx: Context, poll: QuickPoll) -> Reply:
-    card = render_poll(ctx.tx, poll, ctx.l10n)
-    return Reply(card, posted=can_show_here(ctx, poll), created=Key.POLL.of(poll.id))
+    """Returns the poll, or a private note if it misses some people of its channel's group."""
+    key = Key.POLL.of(poll.id)
+    if offer := render_group_offer(ctx.tx, poll, ctx.l10n):
+        return Reply(ctx.l10n.card(ctx.l10n.words("Poll posted"), *offer), created=key)
+    return Reply(render_poll(ctx.tx, poll, ctx.l10n), posted=can_show_here(ctx, poll), created=key)
 
 
-def schedule_poll_close(ctx: Context, poll: QuickPoll) -> None:
+def schedule_poll_close(tx: Transaction, poll: QuickPoll) -> None:
     """Sets the timer that closes the poll, even if it has already fired and the poll was reopened."""
     key = join_key("quick-poll", poll.id)
-    ctx.tx.timers.cancel(key)
-    ctx.tx.timers.ensure_due_by(key, TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
+    tx.timers.cancel(key)
+    tx.timers.ensure_due_by(key, TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
 
 
 def render_conversation_only_note(ctx: Context) -> Text:
@@ -77,7 +85,7 @@ def _render_no_messages_note(ctx: Context, poll: QuickPoll) -> Text:
     return ctx.muted("Members will only see the poll on the website. No one will be notified.")
 
 
-def _send_poll(ctx: Context, poll: QuickPoll, group: Group, alternative: Button | None) -> None:
+def _send_poll(ctx: Context, poll: QuickPoll, group: Group, *extras: Text | Button | None) -> None:
     """Previews a group's poll, and queues its private messages.
 
     The preview is prepared before the messages are queued. Otherwise Plenary would add a list of their
@@ -97,11 +105,11 @@ def _send_poll(ctx: Context, poll: QuickPoll, group: Group, alternative: Button 
     audience_note = render_reach(reach, ctx.l10n, ctx.member.zone)
     sends_private_messages = bool(reach.arrival_times)
     if not sends_private_messages:
-        _preview_poll(ctx, poll, audience_note or _render_no_messages_note(ctx, poll), alternative)
+        _preview_poll(ctx, poll, audience_note or _render_no_messages_note(ctx, poll), *extras)
         return
     check_daily_limit(ctx)
     is_from_person = ctx.request.token is None  # not from a program with an API token
-    _preview_poll(ctx, poll, audience_note, alternative, must_ask=is_from_person)
+    _preview_poll(ctx, poll, audience_note, *extras, must_ask=is_from_person)
     key = Key.POLL.of(poll.id, "asked")
     PollOpened(poll.id).send(ctx.tx, member_ids - {poll.asker_id}, key=key, deadline=poll.closes_at)
 
@@ -140,8 +148,7 @@ def _preview_poll(
     ctx: Context,
     poll: QuickPoll,
     audience_note: Text | None,
-    alternative: Button | None = None,
-    *,
+    *extras: Text | Button | None,
     must_ask: bool = False,
 ) -> None:
     """Prepares the question that Plenary may ask before it posts a poll, with a preview of the poll.
@@ -161,6 +168,6 @@ def _preview_poll(
         *render_settings(ctx, poll.settings, len(poll.options_by_number)),
         ctx.muted("Voting closes {at}.", at=poll.closes_at),
         audience_note,
-        alternative,
+        *extras,
         yes=ctx.l10n.words("Post"),
     )

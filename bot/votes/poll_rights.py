@@ -1,9 +1,9 @@
-"""Checks who may close, delete or reopen a poll, or remind people of it.
+"""Checks who may close, delete or reopen a poll, or send it in private messages.
 
 A poll's `asker_id` is its author. `Action.ADMINISTER` is the secretariat's permission.
 """
 
-from bot.commands.access import has_right
+from bot.commands.access import MemberActor, has_right
 from bot.domain.groups.groups import require_active
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
@@ -40,15 +40,22 @@ def may_reopen_poll(tx: Transaction, poll: QuickPoll, member: Member | None) -> 
     return True
 
 
-def may_send_poll_privately(tx: Transaction, poll: QuickPoll, author: Member) -> bool:
-    """Whether a poll may be sent in private messages.
+def may_send_poll_privately(tx: Transaction, group_id: int | None, author: Member) -> bool:
+    """Whether a poll to this group may be sent in private messages.
 
     It must ask a group, and not only one conversation. If that group is the plenary, which has all members,
     the author must be a secretary.
     """
-    if poll.group_id == tx.groups.plenary.id:
+    if group_id == tx.groups.plenary.id:
         return has_right(tx, author, Action.ADMINISTER)
-    return poll.group_id is not None
+    return group_id is not None
+
+
+def may_repeat_messages(tx: Transaction, group_id: int | None, author: Member) -> bool:
+    """Whether a recurring poll may send private messages: only that of the group's lead or a secretary."""
+    is_lead = group_id in MemberActor(tx, author, admitted=True).leads
+    is_in_charge = is_lead or has_right(tx, author, Action.ADMINISTER)
+    return is_in_charge and may_send_poll_privately(tx, group_id, author)
 
 
 def check_may_remind(tx: Transaction, poll: QuickPoll, member: Member) -> None:
@@ -56,7 +63,7 @@ def check_may_remind(tx: Transaction, poll: QuickPoll, member: Member) -> None:
     if member.id != poll.asker_id:
         author = tx.people.member(poll.asker_id).name
         raise Refusal("Only {person} can send a reminder for this poll.", person=author)
-    if not may_send_poll_privately(tx, poll, member):
+    if not may_send_poll_privately(tx, poll.group_id, member):
         raise Refusal("This poll was not sent by private message, so you cannot send a reminder.")
     if tx.deliveries.find_first_planned([POLL_REMINDER_KIND], poll.id):
         raise Refusal("The reminder has already been sent.", remedy="You can only send this reminder once.")

@@ -89,3 +89,18 @@ def render_settings(ctx: Context, settings: PollSettings, option_count: int) -> 
     yield ctx.muted("Names are hidden") if settings.anonymous else ctx.muted("Names are visible")
     if settings.allows_additions:
         yield ctx.muted("Allow anyone to add options")
+
+
+def build_settings_values(ctx: Context, settings: PollSettings, options: Sequence[str]) -> dict[str, str]:
+    """Returns the values of a form from which `read_settings` reads these settings again."""
+    flags = {
+        SEVERAL_PARAM: settings.several,
+        ANONYMOUS_PARAM: settings.anonymous,
+        ADDITIONS_PARAM: settings.allows_additions,
+    }
+    is_one_date = not settings.several and bool(read_dates(ctx, options))
+    return {
+        **{param.name: param.keyword for param, is_set in flags.items() if is_set},
+        LIMIT_PARAM.name: "1" if is_one_date else str(settings.most_choices or ""),
+        PLACES_PARAM.name: str(settings.places or ""),
+    }

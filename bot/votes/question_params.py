@@ -18,7 +18,7 @@ from bot.votes.date_options import read_dates
 from bot.votes.options import read_option_names
 from bot.votes.poll_wording import split_question
 
-_POLL_COMMANDS = ("poll", "askgroup", "editpoll")
+_POLL_COMMANDS = ("poll", "askgroup", "editpoll", "edit-recurring-poll")
 QUESTION_PARAM = Param(
     "question", Takes.LINE, "Question", hint="Ask a yes/no question, or add options below."
 )

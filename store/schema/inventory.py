@@ -182,6 +182,10 @@ INVENTORY: Mapping[str, TableInventory] = {
     "quick_answers": _erased_with_member(PersonalDataKind.WORK, codes="choices"),
     "quick_additions": TableInventory(PersonalDataKind.WORK),
     "quick_counts": TableInventory(),
+    "poll_schedules": TableInventory(
+        PersonalDataKind.WORK, words="question options", codes="rhythm begins zone"
+    ),
+    "muted_polls": _erased_with_member(PersonalDataKind.PEOPLE),
     "subjects": TableInventory(codes="subject"),
     # other tools
     "tokens": TableInventory(PersonalDataKind.WORK, words="name", codes="sees hash"),

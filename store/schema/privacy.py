@@ -143,6 +143,7 @@ _GROUP_TABLES = (
     group_tables.news_schedules,
     group_tables.report_drafts,
     meeting_tables.actions,
+    vote_tables.poll_schedules,
     vote_tables.quick_polls,
 )
 _VOTE_TABLES = (

@@ -17,6 +17,7 @@ from sqlalchemy import (
     text,
 )
 
+from bot.domain.rhythms import Rhythm
 from bot.domain.votes.remarks import RemarkKind
 from store.schema.types import (
     Flag,
@@ -274,6 +275,7 @@ quick_polls = table(
     Column("is_closed_by_secretary", Flag, nullable=False, server_default="0"),
     Column("via", Text),
     Column("places", Integer),
+    Column("schedule_id", Id, index=True),
     never_reuse_ids=True,
 )
 """Polls. Unlike a vote, a poll decides nothing and has no roll.
@@ -284,6 +286,7 @@ quick_polls = table(
 - `rewordings` counts the edits that have changed what its buttons mean.
 - `via` is the name of the API token that posted it.
 - `places` is how many people can choose each option, if that is limited.
+- `schedule_id` is the recurring poll of which it is a round. That row may have been deleted.
 """
 
 IS_REMOVED_POLL = text("withdrawn_at IS NOT NULL")
@@ -322,3 +325,37 @@ quick_counts = table(
 This is only a cache of `quick_answers`. The answers are counted instead if a poll is closed or has no rows
 here.
 """
+
+
+poll_schedules = table(
+    "poll_schedules",
+    id_column(),
+    Column("conversation_id", Id, ForeignKey("conversations.id"), nullable=False),
+    Column("member_id", Id, ForeignKey("members.id"), nullable=False),
+    Column("group_id", Id, ForeignKey("groups.id")),
+    text_column("question"),
+    Column("options", Json, nullable=False),
+    Column("several", Flag, nullable=False),
+    Column("most_choices", Integer),
+    Column("anonymous", Flag, nullable=False),
+    Column("allows_additions", Flag, nullable=False),
+    Column("places", Integer),
+    text_column("rhythm", Rhythm),
+    text_column("begins"),
+    text_column("zone"),
+    Column("minutes_open", Integer),
+    Column("sends_messages", Flag, nullable=False),
+    instant_column("set_at"),
+    instant_column("posted_until"),
+    optional_instant_column("stopped_at"),
+    never_reuse_ids=True,
+)
+"""Recurring polls; see `PollSchedule`. `begins` is the first day and the hour, as ISO 8601 in `zone`."""
+
+muted_polls = table(
+    "muted_polls",
+    Column("schedule_id", Id, ForeignKey("poll_schedules.id"), primary_key=True),
+    Column("member_id", Id, ForeignKey("members.id"), primary_key=True),
+    without_rowid=True,
+)
+"""Who has turned off the private messages of a recurring poll."""

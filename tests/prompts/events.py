@@ -466,6 +466,8 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "opening": lambda w: (w.vote(VoteState.OPEN), f"o{w.home.id}"),
     "group-vote": lambda w: w.vote(VoteState.OPEN),
     "date-asked": lambda w: w.date_poll(),
+    "poll-round": lambda w: (w.date_poll(), "1"),
+    "poll-schedule-stopped": lambda _: (1, "no-answers"),
     "poll-reminder": lambda w: w.date_poll(),
     "poll-corrected": lambda w: (w.date_poll(), "1"),
     "date-found": lambda w: w.closed_date_poll(),

@@ -34,6 +34,7 @@ WRITES_HOURS = {
     "bot/meetings/commands/actions.py": "an hour that is left out",
     "bot/minutes/cards/hours.py": "a start, followed by the end with its place",
     "bot/minutes/commands/hours.py": "the value of an input",
+    "bot/votes/poll_repeating.py": "a title above the dates with their place",
     "bot/votes/cards/poll_options.py": "a button below the same date with its place",
 }
 _HOUR = re.compile(r"(?<![T%])%(H:%M|R)(?!.*UTC)|strftime")

@@ -92,8 +92,13 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "repoll",
                 "remindpoll",
                 "correctpoll",
+                "widenpoll",
             )
         },
+        "edit-recurring-poll": {"-": Row(("1",), EVERYONE)},
+        "stop-recurring-poll": {"-": Row(("1",), EVERYONE)},
+        "mute-poll": {"-": Row(("1",), SEEING)},
+        "unmute-poll": {"-": Row(("1",), SEEING)},
         "addoption": {"-": Row((str(world.poll), "White"), EVERYONE)},
         "reopenpoll": {"-": Row((str(world.poll), "closes", "in 2d"), EVERYONE)},
         "polls": {"-": Row((), EVERYONE)},

@@ -3,6 +3,7 @@
 import asyncio
 import random
 from collections.abc import Sequence
+from functools import partial
 
 import pytest
 from sqlalchemy import update
@@ -10,6 +11,7 @@ from sqlalchemy import update
 from bot.domain.votes.quick_polls import PollSettings, QuickPoll, count_answers
 from bot.ports import Transaction
 from bot.requests import Hints
+from store.quick_polls import delete_poll_counts
 from store.schema.votes import quick_counts
 from tests.store.scene import DAY, START, Database, account, delegate, on_both, private
 
@@ -85,3 +87,42 @@ def test_the_names_of_an_option_are_not_those_of_a_similar_number(database: Data
     names = database.read(lambda tx: [tx.quick_polls.list_some_voter_names(poll, n) for n in (2, 3, 12)])
 
     assert names == [["Voter 1", "Voter 3"], [], ["Voter 0"]]
+
+
+@on_both
+@pytest.mark.parametrize("batched", [True, False])
+def test_the_last_place_goes_to_one_of_many_and_the_others_keep_their_answer(
+    database: Database, batched: bool
+) -> None:
+    people = range(1, 201)
+
+    def prepare(tx: Transaction) -> QuickPoll:
+        ask_poll(tx)
+        for number in people[PEOPLE:]:
+            delegate(tx, f"Helper {number}", "Organisation 0")
+        settings = PollSettings(places=10)
+        poll = tx.quick_polls.add(
+            1, "Who?", ["Bar", "Door"], START + DAY, conversation_id=1, settings=settings
+        )
+        for member in people[-10:]:
+            tx.quick_polls.set_answer(poll.id, member, [2])
+        delete_poll_counts(tx._sql, people[-1])  # as an erasure does
+        return poll
+
+    poll = database.run(prepare)
+
+    def press(member: int, tx: Transaction) -> bool:
+        tx.quick_polls.lock_shared(poll.id)
+        tx.quick_polls.lock_places(poll, member)
+        return tx.quick_polls.set_answer(poll.id, member, [1], poll.places)
+
+    async def press_all() -> list[bool]:
+        order = random.Random(7).sample(people, len(people))
+        return await asyncio.gather(*(database.submit(partial(press, one), batched=batched) for one in order))
+
+    accepted = database._loop.run(press_all())
+
+    answers = database.read(lambda tx: tx.quick_polls.answers(poll.id))
+    assert sum(accepted) == [*answers.values()].count((1,)) == 10
+    assert answers.keys() >= {*people[-10:]}
+    assert count(database, poll) == (len(answers), count_answers(poll, answers.values()))

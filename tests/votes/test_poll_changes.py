@@ -138,7 +138,7 @@ def test_a_poll_says_that_names_are_visible_and_can_be_repeated_once_closed(club
 
     club.chats("Sam", "endpoll 1", "C1")
 
-    assert list_labels(club, "Lee") == ["See who answered", "Repeat poll"]
+    assert list_labels(club, "Lee") == ["See who answered", "Ask again"]
 
 
 @pytest.mark.parametrize(

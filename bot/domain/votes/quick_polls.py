@@ -29,6 +29,8 @@ POLL_SENDING_INTERVAL = timedelta(days=1)
 
 POLL_OPENED_KIND = "date-asked"
 """The stored name of the private message that asks people to answer a poll, even if it has no dates."""
+POLL_ROUND_KIND = "poll-round"
+"""The same for a round of a recurring poll."""
 POLL_REMINDER_KIND = "poll-reminder"
 
 REMOVED_OPTION = ""
@@ -99,6 +101,8 @@ class QuickPoll:
     """The name of the API token that posted it."""
     places: int | None = None
     """How many people can choose each option, if that is limited."""
+    schedule_id: int | None = None
+    """The recurring poll of which it is a round."""
 
     @property
     def settings(self) -> PollSettings:

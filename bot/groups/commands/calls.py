@@ -18,11 +18,13 @@ from bot.commands.days import count_day_words
 from bot.commands.forms import open_form
 from bot.commands.params import GROUP_PARAM
 from bot.commands.periods import format_period
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.groups.call_series import keep_next_of_series
 from bot.domain.groups.calls import DEFAULT_CALL_LENGTH, MAX_UPCOMING_CALLS, Call
 from bot.domain.groups.groups import Group, GroupState, require_active
+from bot.domain.instants import to_local
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.facts.calls import is_for_everybody
@@ -56,12 +58,15 @@ from bot.groups.cards import calls as cards
 from bot.groups.cards.call_series import render_pattern
 from bot.groups.commands.call_series import change_series
 from bot.groups.forms import build_group_form, find_named_group, list_managed_group_options
+from bot.groups.later_calls import format_call_reference
 from bot.groups.lifecycle import reactivate_group
 from bot.phrases import gettext_noop
-from bot.requests import Reply
+from bot.requests import Args, Reply
 from bot.views import Form, Strong
 
 router = Router()
+
+MAX_CALLS_MENTIONED = 3
 
 
 def _build_scheduling_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -81,7 +86,32 @@ def _build_scheduling_form(ctx: Context, values: Mapping[str, str]) -> Form:
         params = [
             replace(param, label=gettext_noop("Title")) if param == TOPIC_PARAM else param for param in params
         ]
-    return build_group_form(ctx, group, params, initial_values, title=title)
+    form = build_group_form(ctx, group, params, initial_values, title=title)
+    is_from_poll = ctx.request.args.pressed and bool(ctx.request.args.tokens and values.get("date"))
+    return _mention_planned_calls(ctx, form, group, values["date"]) if group and is_from_poll else form
+
+
+def _mention_planned_calls(ctx: Context, form: Form, group: Group, date_text: str) -> Form:
+    """Names the group's single upcoming calls, and offers to move each to the new date instead.
+
+    If a date poll was reopened, one of them may have been scheduled from its first result.
+    """
+    upcoming = ctx.tx.calls.list_upcoming([group.id])
+    calls = [call for call in upcoming if call.series_id is None][:MAX_CALLS_MENTIONED]
+    notes = (ctx.l10n.text("A call is already scheduled for {at}.", at=call.starts_at) for call in calls)
+    buttons = (
+        ctx.button(
+            "Move the call of {day}",
+            "move call",
+            *Args.from_names(
+                {"call": format_call_reference(call), "date": date_text, OPEN_FORM_FIELD: "yes"}
+            ).to_button(),
+            form=True,
+            day=ctx.l10n.weekday(to_local(call.starts_at, ctx.member.zone).date()),
+        )
+        for call in calls
+    )
+    return replace(form, intro=(*form.intro, *notes), others=tuple(buttons))
 
 
 def _find_form_group(ctx: Context, values: Mapping[str, str]) -> Group | None:

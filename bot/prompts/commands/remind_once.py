@@ -36,7 +36,7 @@ from bot.votes.commands.quick_polls import check_may_poll_group
 from bot.votes.group_notices import list_notified_ids
 from bot.votes.lead_reminders import LEAD_REMINDER_KEY_PREFIX, check_lead_can_remind
 from bot.votes.lookup import require_vote
-from bot.votes.poll_notices import PollOpened, PollReminder
+from bot.votes.poll_notices import PollOpened, PollReminder, PollRound
 from bot.votes.poll_posting import check_daily_limit
 from bot.votes.poll_rights import check_may_remind, may_remind_of_poll
 from bot.votes.reminders import VoteReminder, list_awake_voters
@@ -106,13 +106,15 @@ def remind_of_poll(ctx: Context) -> Reply:
 def _list_non_responders(ctx: Context, poll: QuickPoll) -> set[int]:
     """Returns the ids of the people who have not answered the poll.
 
-    People are left out if they have paused reminders, or if the poll's first message to them is still
-    pending.
+    People are left out if they have paused reminders or turned off a recurring poll, or if the poll's first
+    message to them is still pending.
     """
     tx = ctx.tx
-    first_messages = tx.deliveries.list_about([PollOpened.name], poll.id)
+    first_messages = tx.deliveries.list_about([PollOpened.name, PollRound.name], poll.id)
     pending_ids = {planned.prompt.member_id for planned in first_messages if planned.state is PromptState.NEW}
     polled_ids = list_polled_ids(tx, tx.groups.get(expect(poll.group_id))) - {poll.asker_id}
+    if poll.schedule_id:
+        polled_ids -= tx.poll_schedules.list_muted_member_ids(poll.schedule_id)
     responder_ids = tx.quick_polls.answers(poll.id).keys()
     non_responders = tx.people.list_by_ids(polled_ids - responder_ids - pending_ids)
     return {

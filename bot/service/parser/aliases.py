@@ -112,7 +112,8 @@ def _read_undo(_: Args, line: Line) -> ParseResult:
     updates = ctx.tx.updates.list_by_author(ctx.member.id, limit=1)
     polls = ctx.tx.quick_polls.list_by_asker(ctx.member.id, since)
     posts = [(update.posted_at, "withdraw", update.id) for update in updates if update.posted_at > since]
-    posts += [(poll.opened_at, "deletepoll", poll.id) for poll in polls if poll.withdrawn_at is None]
+    typed_polls = (poll for poll in polls if poll.withdrawn_at is None and poll.schedule_id is None)
+    posts += [(poll.opened_at, "deletepoll", poll.id) for poll in typed_polls]
     if not posts:
         return explain_undo(ctx)
     _posted_at, command, number = max(posts)  # the latest

@@ -254,6 +254,7 @@ def _reset_timers(tx: Transaction) -> None:
         # `tx.days` records the organisations and people as they were on a meeting's day, for its minutes.
         # That day has not come yet, so any such record was made too early.
         tx.days.delete_snapshot(meeting.id)
+    tx.poll_schedules.rewind()
     for daily in (TimerKind.PROMPTS, TimerKind.RETENTION):
         tx.timers.ensure_due_by(key=daily, kind=daily, subject_id=0, due_at=tx.now)
 

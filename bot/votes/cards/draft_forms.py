@@ -7,8 +7,10 @@ informal, and has no draft. In all functions, `values` has the initial values of
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
+from bot.commands.schedules import list_frequency_options, list_weekday_options
 from bot.domain.counting.motion import NO, YES
 from bot.domain.groups.groups import Group
+from bot.domain.rhythm_grammar import NO_REPETITION
 from bot.domain.spelling import fold_text
 from bot.domain.votes.drafts import MAX_QUESTION_LENGTH
 from bot.domain.votes.quick_polls import DEFAULT_POLL_DURATION
@@ -77,7 +79,7 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
         "If you leave this blank, the poll will stay open for {time}.", time=DEFAULT_POLL_DURATION
     )
     places_hint = l10n.words("For rotas and sign-ups. Leave blank for no limit.")
-    rare_names = ("several", "limit", "places", "anonymous", "additions")
+    rare_names = ("several", "limit", "places", "anonymous", "additions", "repeat", "weekday", "hour")
     return Form(
         l10n.words("New poll"),
         "askgroup",
@@ -97,6 +99,7 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
             ),
             _build_checkbox("anonymous", l10n.words("Hide voters’ names"), values),
             _build_checkbox("additions", l10n.words("Allow anyone to add options"), values),
+            *_build_repeat_inputs(values, l10n),
         ),
         l10n.words("Ask question"),
         l10n.language,
@@ -109,6 +112,19 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
             ),
         ),
         folded=tuple(name for name in rare_names if not values.get(name)),
+    )
+
+
+def list_repeat_options(l10n: Localizer) -> LabelledValues:
+    return [(NO_REPETITION, l10n.words("Once")), *list_frequency_options(l10n)]
+
+
+def _build_repeat_inputs(values: Mapping[str, str], l10n: Localizer) -> Sequence[Input]:
+    hint = l10n.words("Each round stays open until the next one, unless you say when the first one closes.")
+    return (
+        _build_choice("repeat", l10n.words("Repeat"), list_repeat_options(l10n), values, hint),
+        _build_choice("weekday", l10n.words("Day of each round"), list_weekday_options(l10n), values),
+        Line("hour", l10n.words("Time of each round"), values.get("hour", ""), optional=True),
     )
 
 
@@ -143,7 +159,9 @@ def _build_checkbox(name: str, label: str, values: Mapping[str, str]) -> Input:
     return Several(name, label, ((name, label),), ticked, optional=True)
 
 
-def _build_choice(name: str, label: str, options: LabelledValues, values: Mapping[str, str]) -> Input:
+def _build_choice(
+    name: str, label: str, options: LabelledValues, values: Mapping[str, str], hint: str = ""
+) -> Input:
     """Builds an optional choice, or a text input if there are no options.
 
     A typed value that matches no option is added as one, and the command later accepts or refuses it.
@@ -157,7 +175,7 @@ def _build_choice(name: str, label: str, options: LabelledValues, values: Mappin
     if not options:
         return Line(name, label, optional=True)
     selected_key = matching_keys[0] if matching_keys else value
-    return Choice(name, label, tuple(options), selected_key, optional=True)
+    return Choice(name, label, tuple(options), selected_key, hint, optional=True)
 
 
 def _build_endorsement_inputs(

@@ -18,6 +18,7 @@ from bot.domain.votes.quick_polls import (
     MAX_POLL_OPTIONS,
     POLL_OPENED_KIND,
     POLL_REMINDER_KIND,
+    POLL_ROUND_KIND,
     QuickPoll,
     Tally,
 )
@@ -34,6 +35,7 @@ from bot.votes.cards.poll_options import (
 from bot.votes.cards.poll_results import build_poll_call_buttons, may_schedule_call, render_poll_result
 from bot.votes.cards.questions import render_question_link
 from bot.votes.new_votes import list_pollable_groups
+from bot.votes.poll_reach import find_people_elsewhere
 from bot.votes.poll_rights import may_end_poll, may_remind_of_poll, may_reopen_poll
 
 
@@ -80,6 +82,19 @@ def _render_open(
         yield from render_chosen_options(poll, own_answer, reader, l10n)
     if reminder := build_remind_buttons(tx, poll, reader, l10n):
         yield views.Actions(reminder)
+    if reader and reader.id == poll.asker_id:
+        yield from render_group_offer(tx, poll, l10n)
+
+
+def render_group_offer(tx: Transaction, poll: QuickPoll, l10n: Localizer) -> tuple[views.Element, ...]:
+    """Tells the author of a channel's poll that its group has people elsewhere. Empty if it has none."""
+    if poll.group_id is not None:
+        return ()
+    elsewhere = find_people_elsewhere(tx, poll.conversation_id, tx.people.member(poll.asker_id))
+    if elsewhere is None:
+        return ()
+    button = l10n.button("Ask the whole group", "widenpoll", str(poll.id))
+    return elsewhere.render(l10n), views.Actions((button,))
 
 
 def _render_closed(
@@ -179,10 +194,10 @@ def build_remind_buttons(
     return (l10n.button("Remind non-responders", "remindpoll", str(poll.id)),)
 
 
-def _can_repeat(tx: Transaction, poll: QuickPoll, reader: Member | None) -> bool:
-    """Whether to offer *Repeat poll*.
+def _can_ask_again(tx: Transaction, poll: QuickPoll, reader: Member | None) -> bool:
+    """Whether to offer *Ask again*.
 
-    A date poll is never repeated. A group's poll needs a group that is still active or, on a private card,
+    A date poll is never asked again. A group's poll needs a group that is still active or, on a private card,
     one that the reader may ask.
     """
     if poll.dates:
@@ -210,8 +225,8 @@ def _build_menu(
         buttons.append(l10n.button("Show my answer", "answers", number, "own", style=muted))
     if can_withdraw:
         buttons.append(l10n.button("Withdraw my answer", "unanswer", number, style=muted))
-    if not is_open and _can_repeat(tx, poll, reader):
-        buttons.append(l10n.button("Repeat poll", "repoll", number, style=muted))
+    if not is_open and _can_ask_again(tx, poll, reader):
+        buttons.append(l10n.button("Ask again", "repoll", number, style=muted))
     if not is_open and may_reopen_poll(tx, poll, reader):
         buttons.append(l10n.button("Reopen", "reopenpoll", number, style=muted, form=True))
     if is_open and (reader is None or reader.id == poll.asker_id):
@@ -239,7 +254,7 @@ def _describe_who_asks(tx: Transaction, poll: QuickPoll, asker: str, l10n: Local
     if poll.group_id is None:
         return l10n.say("Asked by {person}", person=asker)
     group = tx.groups.get(poll.group_id).name_in(l10n.language)
-    private_message_kinds = (POLL_OPENED_KIND, POLL_REMINDER_KIND)
+    private_message_kinds = (POLL_OPENED_KIND, POLL_ROUND_KIND, POLL_REMINDER_KIND)
     if is_in_channel(tx, poll) or tx.deliveries.find_first_planned(private_message_kinds, poll.id):
         return l10n.say("Asked by {person} in {group}", person=asker, group=group)
     return l10n.say("Asked by {person} in {group} (on the web only)", person=asker, group=group)

@@ -1,4 +1,4 @@
-"""Commands for the buttons of a poll: answer, withdraw an answer, see the answers, or repeat the poll.
+"""Commands for the buttons of a poll: answer, withdraw an answer, see the answers, or ask again.
 
 A person's answer is the tuple of the option numbers that they have chosen.
 
@@ -229,12 +229,12 @@ def answers(ctx: Context) -> Reply:
 @router.command(
     "repoll",
     Action.BASICS,
-    summary="Repeat a poll",
+    summary="Ask a poll’s question again",
     example="repoll 3",
     params=(POLL_PARAM,),
     title="Poll",
     hidden=True,
-    submit="Repeat poll",
+    submit="Ask again",
     never_asks=True,
 )
 def repoll(ctx: Context) -> Reply:

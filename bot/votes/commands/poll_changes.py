@@ -189,7 +189,7 @@ def edit_poll(ctx: Context) -> Reply:
     poll = _change_places(ctx, poll)
     has_lost_answer = _move_own_answer(ctx, old_poll, poll)
     ctx.tx.quick_polls.change(poll)
-    schedule_poll_close(ctx, poll)
+    schedule_poll_close(ctx.tx, poll)
     ctx.log(POLL_EDITED_EVENT, Key.POLL.of(poll.id))
 
     body = [

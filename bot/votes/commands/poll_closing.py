@@ -21,7 +21,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.quick_polls import QuickPoll, choose_poll_deadline
 from bot.phrases import gettext_noop
 from bot.requests import Reply
-from bot.views import Form, Text
+from bot.views import Button, Form, Text
 from bot.votes.cards import quick_polls as cards
 from bot.votes.closing import close_poll, withdraw_poll
 from bot.votes.commands.poll_answers import show_poll_again
@@ -152,7 +152,7 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def reopen_poll(ctx: Context) -> Reply:
     poll = replace(_find_reopenable(ctx), closes_at=read_poll_deadline(ctx, options=()))
     ctx.tx.quick_polls.reopen(poll)
-    schedule_poll_close(ctx, poll)
+    schedule_poll_close(ctx.tx, poll)
     ctx.log("poll-reopened", Key.POLL.of(poll.id))
     body = (_render_poll_reference(ctx, poll), ctx.muted("Voting closes {at}.", at=poll.closes_at))
     ctx.propose(ctx.l10n.words("Reopen this poll?"), *body, yes=ctx.l10n.words("Reopen"))
@@ -181,9 +181,18 @@ def delete_poll(ctx: Context) -> Reply:
             ctx.l10n.words("Delete this poll?"),
             _render_poll_reference(ctx, poll),
             ctx.muted("The question and all answers will be deleted. You cannot undo this."),
+            *_offer_to_stop_schedule(ctx, poll),
             yes=ctx.l10n.words("Delete poll"),
             erases=True,
             quotes=Key.POLL.of(poll.id) if may_see_poll(ctx, poll) else "",
         )
         withdraw_poll(ctx.tx, poll.id, ctx.member.id)
     return Reply(cards.render_deleted_poll(ctx.l10n))
+
+
+def _offer_to_stop_schedule(ctx: Context, poll: QuickPoll) -> tuple[Text | Button, ...]:
+    schedule = ctx.tx.poll_schedules.get(poll.schedule_id) if poll.schedule_id else None
+    if schedule is None or schedule.stopped_at:
+        return ()
+    note = ctx.muted("This poll repeats. Deleting this round does not stop the next one.")
+    return note, ctx.button("Stop repeating", "stop-recurring-poll", str(schedule.id))

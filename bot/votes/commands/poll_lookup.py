@@ -14,6 +14,7 @@ from bot.commands.context import Context
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
+from bot.domain.votes.poll_schedules import PollSchedule
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.facts.groups import is_in_poll, list_groups_of
 from bot.votes.commands.quick_polls import check_may_poll_group
@@ -42,6 +43,24 @@ def list_latest_polls(ctx: Context) -> Sequence[QuickPoll]:
 
 def list_open_polls(ctx: Context) -> Sequence[QuickPoll]:
     return ctx.tx.quick_polls.list_open(*_read_poll_scope(ctx))
+
+
+def list_schedules(ctx: Context) -> list[PollSchedule]:
+    """Returns the running recurring polls that the sender may see."""
+    scope = _read_poll_scope(ctx)
+    return [schedule for schedule in ctx.tx.poll_schedules.list_running() if _is_in_scope(schedule, *scope)]
+
+
+def may_see_schedule(ctx: Context, schedule: PollSchedule) -> bool:
+    return _is_in_scope(schedule, *_read_poll_scope(ctx))
+
+
+def _is_in_scope(schedule: PollSchedule, member_id: int, conversation_id: int, group_ids: list[int]) -> bool:
+    return (
+        schedule.asker_id == member_id
+        or schedule.conversation_id == conversation_id
+        or schedule.group_id in group_ids
+    )
 
 
 def build_poll_menu_entry(poll: QuickPoll) -> tuple[str, str]:

@@ -37,6 +37,7 @@ from bot.votes.date_options import convert_to_iso_times, list_start_times
 from bot.votes.new_votes import list_pollable_groups, list_vote_offers
 from bot.votes.options import build_options
 from bot.votes.poll_posting import post_poll, render_conversation_only_note, show_posted_poll
+from bot.votes.poll_repeating import REPEAT_PARAMS, read_schedule, save_schedule, wants_repetition
 from bot.votes.poll_settings import POLL_SETTING_PARAMS, read_settings
 from bot.votes.question_params import (
     DEADLINE_PARAM,
@@ -53,10 +54,14 @@ router = Router()
 def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group | None = None) -> Reply:
     """Stores and posts a poll for the people of this conversation, or for those of `group`.
 
-    If the sender has just started the same poll, it shows that one instead of creating a second.
+    If the sender has just started the same poll, it shows that one instead of creating a second. A
+    request with a frequency sets up a recurring poll instead.
     """
     if group:
         check_may_poll_group(ctx, group)
+    _pin_wording(ctx, question, options, group)
+    if wants_repetition(ctx):
+        return save_schedule(ctx, read_schedule(ctx, question, options, group, get_conversation_id(ctx)))
     dates = convert_to_iso_times(ctx, options)  # empty unless the options are dates with a time of day
     with blame_parameter("options"):
         checked_options = check_options(dates or options)
@@ -90,19 +95,18 @@ def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group
         group_id=group_id,
         via=ctx.token_name,
     )
-    _pin_wording(ctx, poll, options)
     straw_poll_button = _offer_straw_poll(ctx, poll, group, options) if group else None
     return post_poll(ctx, poll, straw_poll_button)
 
 
-def _pin_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
+def _pin_wording(ctx: Context, question: str, options: Sequence[str], group: Group | None) -> None:
     """Makes sure that a confirmation's button starts the same poll.
 
     If the command was guessed, Plenary rolls it back and asks first. The button then sends
     `ctx.pinned_values` instead of the typed words. `options` are as they were typed.
     """
-    ctx.pinned_values |= {"question": poll.question, "options": "\n".join(options)}
-    if poll.group_id is None and ctx.raw_values.get("group"):  # it was the question's first word
+    ctx.pinned_values |= {"question": question, "options": "\n".join(options)}
+    if group is None and ctx.raw_values.get("group"):  # it was the question's first word
         ctx.pinned_values["group"] = ""
 
 
@@ -185,7 +189,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Builds the form for a group's poll if `values` has a group, or else for a poll in this conversation."""
     if values.get("group"):
         return _build_group_form(ctx, values)
-    params = (QUESTION_PARAM, OPTIONS_PARAM, DEADLINE_PARAM, *POLL_SETTING_PARAMS)
+    params = (QUESTION_PARAM, OPTIONS_PARAM, DEADLINE_PARAM, *POLL_SETTING_PARAMS, *REPEAT_PARAMS)
     intro = () if ctx.request.conversation.personal else (render_conversation_only_note(ctx),)
     return build_form(ctx, replace(ctx.command, params=params), values, intro)
 
@@ -212,6 +216,7 @@ def _require_askable_group(ctx: Context) -> None:
         OPTIONS_PARAM,
         DEADLINE_PARAM,
         *POLL_SETTING_PARAMS,
+        *REPEAT_PARAMS,
     ),
     title="New poll",
     submit="Start poll",
@@ -258,7 +263,7 @@ def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.SEE,
     summary="Send a poll to the members of a group",
     example="askgroup {group} Where do we meet? Monday, Tuesday, Friday",
-    params=(GROUP_PARAM, QUESTION_PARAM, OPTIONS_PARAM, DEADLINE_PARAM, *POLL_SETTING_PARAMS),
+    params=(GROUP_PARAM, QUESTION_PARAM, OPTIONS_PARAM, DEADLINE_PARAM, *POLL_SETTING_PARAMS, *REPEAT_PARAMS),
     title="New poll",
     hidden=True,
     submit="Start poll",

@@ -27,6 +27,7 @@ from bot.reading.line import Line
 from bot.reading.wishes import read_introduced_text
 from bot.requests import Args
 from bot.votes.poll_wording import is_unmistakable, split_question
+from bot.votes.reading.poll_schedules import extract_schedule
 
 POLL_SETTINGS = ("anonymous", "several", "limit", "places")
 """Parameters of `poll`. The translation catalogues have their words, under “poll setting”."""
@@ -45,7 +46,10 @@ class _TypedPoll(NamedTuple):
     quoted: set[str]
     """The passages in quotation marks."""
     settings: dict[str, str]
-    """For each setting, the value for its parameter: “--anonymous”, or a number. "" if it is unclear."""
+    """For each setting, the value for its parameter: “--anonymous”, or a number. "" if it is unclear.
+
+    The values of a schedule count as settings too.
+    """
     setting_indexes: set[int]
     has_unknown_flags: bool
     has_leftover_words: bool
@@ -129,7 +133,9 @@ def read_poll(args: Args, line: Line) -> Intent | None:
     """
     if len(args.source) > MAX_OPTIONS_LENGTH:
         return None
+    schedule, args = extract_schedule(args, line)
     poll = _split_poll(args, line)
+    poll.settings.update(schedule)
     # The poll counts as quoted if one of its options is in quotation marks. Without options, its question
     # must be.
     if poll.quoted.isdisjoint(poll.options or [poll.values.get("question")]):
