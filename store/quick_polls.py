@@ -171,6 +171,25 @@ class QuickPolls(Subject):
         )
         return self._list(_read_poll, query.order_by(quick_polls.c.id.desc()))
 
+    def list_open_first(
+        self, asker_id: int, group_ids: Collection[int], limit: int, *, offset: int, group_id: int | None
+    ) -> Sequence[QuickPoll]:
+        """Returns the polls to these groups, and this member's polls to any group.
+
+        The open ones come first, newest first. The closed ones follow, the one that ended last first.
+        `group_id` limits them to one group.
+        """
+        polls = quick_polls.c
+        is_open = polls.closed_at.is_(None) & (polls.closes_at > self._sql.now)
+        ended_at = case((~is_open, func.coalesce(polls.closed_at, polls.closes_at)))
+        query = select(quick_polls).where(
+            or_(polls.member_id == asker_id, polls.group_id.in_(group_ids)),
+            polls.group_id.is_not(None) if group_id is None else polls.group_id == group_id,
+            _IS_NOT_WITHDRAWN,
+        )
+        query = query.order_by(ended_at.desc().nulls_first(), polls.id.desc())
+        return self._list(_read_poll, query.limit(limit).offset(offset))
+
     def list_latest(
         self, member_id: int, conversation_id: int, group_ids: Collection[int], limit: int
     ) -> Sequence[QuickPoll]:

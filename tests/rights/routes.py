@@ -173,6 +173,7 @@ GROUPS = (
     page("/groups/training", "Training", SIGNED_IN | IF_PUBLIC),
     part("/groups/training", c.UPDATE, CONFIRMED),
     part("/groups/training", c.CALL, CONFIRMED),
+    part("/groups/training", c.POLL, IN_GROUP | SECRETARY),
     page("/groups/training/about", "Training", SIGNED_IN | IF_PUBLIC),
     page("/groups/training/documents", c.FILE_NAME, CONFIRMED),
     part("/groups/training/documents", c.REPLYS_FILE_NAME, CONFIRMED),
@@ -195,6 +196,9 @@ GROUPS = (
     page("/updates/{report}", c.REPORT, CONFIRMED),
     part("/updates/{hidden_update}", c.HIDDEN_UPDATE, NOBODY),
     page("/polls/{poll}", c.POLL, IN_GROUP | SECRETARY),
+    page("/polls", "All polls</h1>", CONFIRMED),
+    part("/polls", c.POLL, IN_GROUP | SECRETARY),
+    part("/polls?group=training", c.POLL, IN_GROUP | SECRETARY),
     page("/calls/{call}", c.CALL_LINK, CONFIRMED),
 )
 

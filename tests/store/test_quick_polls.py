@@ -13,7 +13,7 @@ from bot.ports import Transaction
 from bot.requests import Hints
 from store.quick_polls import delete_poll_counts
 from store.schema.votes import quick_counts
-from tests.store.scene import DAY, START, Database, account, delegate, on_both, private
+from tests.store.scene import DAY, START, Database, account, delegate, group_id, on_both, private
 
 PEOPLE = 4
 
@@ -57,6 +57,27 @@ def test_somebody_who_is_erased_or_merged_no_longer_counts(database: Database, i
     database.run(lambda tx: tx.quick_polls.set_answer(poll.id, 4, [1]))
 
     assert count(database, poll) == (3, (2, 0, 1))
+
+
+@on_both
+def test_open_polls_are_listed_first_and_the_others_by_when_they_ended(database: Database) -> None:
+    def ask(tx: Transaction, days: int) -> int:
+        closes_at = START + days * DAY
+        training = group_id(tx, "training")
+        return tx.quick_polls.add(
+            1, "Tea?", ["Yes", "No"], closes_at, conversation_id=1, group_id=training
+        ).id
+
+    database.run(ask_poll)  # it has no group
+    first_open, closed_early, second_open, expired = database.run(
+        lambda tx: [ask(tx, n) for n in (9, 9, 5, 1)]
+    )
+    database.now = START + 2 * DAY
+    database.run(lambda tx: tx.quick_polls.close(closed_early))
+
+    polls = database.read(lambda tx: tx.quick_polls.list_open_first(1, (), 9, offset=0, group_id=None))
+
+    assert [poll.id for poll in polls] == [second_open, first_open, closed_early, expired]
 
 
 @on_both

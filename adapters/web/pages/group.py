@@ -1,4 +1,4 @@
-"""The tab “Updates” of a working group: the box to post one, open votes, updates, and what is coming up."""
+"""The tab “Updates” of a working group: the box to post one, votes, polls, updates, and what is coming up."""
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
@@ -9,12 +9,13 @@ from adapters.web.pages import group_about
 from adapters.web.pages.new_vote import FORMAL_VOTE_FORM, POLL_FORM, list_groups_by_form
 from adapters.web.pages.report import describe_report_status, find_working_group
 from adapters.web.parts.group_heading import build_group_heading
+from adapters.web.parts.polls import MAX_LINKED_POLLS, describe_open_polls, describe_poll, list_visible_polls
 from adapters.web.parts.posts import MAX_POSTS_PER_PAGE, list_posts, read_before_id
 from adapters.web.parts.vote_panel import build_vote_panel
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import can_have_outputs
+from bot.domain.groups.groups import Group, can_have_outputs
 from bot.domain.instants import to_local
 from bot.facts.privacy import is_hidden
 from bot.facts.usage import uses_outputs
@@ -23,6 +24,8 @@ from bot.groups.cards import news_schedules
 from bot.groups.cards.call_papers import list_paper_buttons
 from bot.groups.cards.news_requests import request_updates_button
 from bot.ports import Transaction
+
+MAX_CLOSED_POLLS = 2
 
 
 def routes(site: Site) -> list[Route]:
@@ -60,6 +63,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "votes": [
             build_vote_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id
         ],
+        "polls": _list_polls(tx, group, visit),
         "call": call,
         "call_day": format_local_short_day(call.starts_at, visit.zone, visit.l10n.language) if call else "",
         "call_hour": f"{to_local(call.starts_at, visit.zone):%H:%M}" if call else "",
@@ -72,4 +76,13 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         # Whether the reader may start a formal vote in this group, and whether they may start a poll.
         "starts": FORMAL_VOTE_FORM in allowed_forms,
         "asks": POLL_FORM in allowed_forms,
+    }
+
+
+def _list_polls(tx: Transaction, group: Group, visit: Visit) -> Content:
+    """Returns the open and the latest closed polls of the group that the reader may see."""
+    polls = list_visible_polls(tx, visit, MAX_LINKED_POLLS + 1, group_id=group.id)
+    closed_polls = [poll for poll in polls if not poll.is_open(tx.now)][:MAX_CLOSED_POLLS]
+    return describe_open_polls(tx, polls, visit) | {
+        "closed": [describe_poll(tx, poll, visit) for poll in closed_polls]
     }

@@ -23,6 +23,7 @@ from adapters.web.email_buttons import open_link
 from adapters.web.expired_forms import build_unsent_answer
 from adapters.web.pages import fewer_mails
 from adapters.web.pages.answer import redirect_to_answer
+from adapters.web.parts.polls import MAX_LINKED_POLLS, describe_open_polls, list_visible_polls
 from adapters.web.parts.posts import MAX_POSTS_PER_PAGE, list_posts, read_before_id
 from adapters.web.parts.vote_panel import list_vote_panels, select_pending_votes
 from adapters.web.site import Site
@@ -33,6 +34,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.call_series import keep_next_of_series
 from bot.domain.groups.groups import FINAL_GROUP_STATES, Group
 from bot.domain.people.people import Member
+from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.elections.cards.notices import render_nomination_call
 from bot.facts.elections import find_voting_group
@@ -59,6 +61,7 @@ MAX_RESULT_AGE = timedelta(weeks=2)
 """How long the page lists a vote's result."""
 MAX_RESULTS = 3
 MAX_POLLS = 5
+"""How many polls the page shows with their options."""
 MAX_CALLS = 2
 
 
@@ -138,7 +141,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
         "tasks": tasks,
         "now": tx.now,
         "elections": for_confirmed(lambda: _render_elections(tx, member, groups, l10n), ()),
-        "polls": for_confirmed(lambda: _render_polls(tx, member, visit), ()),
+        "polls": for_confirmed(lambda: _list_polls(tx, member, visit), None),
         "results": for_confirmed(lambda: list(_list_results(tx, visit, max_results)), ()),
         "meeting": render_or_default(
             lambda: _describe_meeting(tx, member, visit, has_sign_up_duty=bool(sign_up_duty)), None
@@ -234,14 +237,35 @@ def _render_elections(
     ]
 
 
-def _render_polls(tx: Transaction, member: Member, visit: Visit) -> list[Card]:
-    """Renders the polls of the member's groups.
+def _list_polls(tx: Transaction, member: Member, visit: Visit) -> Content | None:
+    """Returns cards for some polls of the member's groups, and links to the other open polls that they see.
+
+    Recent results only get the places that open polls leave. Returns None if the member sees no poll at all.
+    """
+    visible = list_visible_polls(tx, visit, MAX_POLLS + MAX_LINKED_POLLS + 1)
+    if not visible:
+        return None
+    recent = list_group_polls(tx, member)
+    open_polls = [poll for poll in recent if poll.is_open(tx.now)][:MAX_POLLS]
+    # A daily poll gets only one place for its results.
+    latest_results: dict[tuple[int | None, str], QuickPoll] = {}
+    for poll in recent:
+        if not poll.is_open(tx.now):
+            latest_results.setdefault((poll.group_id, poll.question), poll)
+    closed_polls = list(latest_results.values())[: MAX_POLLS - len(open_polls)]
+    return describe_open_polls(tx, (poll for poll in visible if poll not in open_polls), visit) | {
+        "open_cards": _render_polls(tx, open_polls, member, visit),
+        "closed_cards": _render_polls(tx, closed_polls, member, visit),
+    }
+
+
+def _render_polls(tx: Transaction, polls: Sequence[QuickPoll], member: Member, visit: Visit) -> list[Card]:
+    """Renders polls for a member.
 
     If they have just pressed a button of a poll, the reply (`visit.answer`) already shows that poll at the
     top of the page, so it is left out here.
     """
     answer_card = visit.answer.notice if visit.answer else None
-    polls = list_group_polls(tx, member)[:MAX_POLLS]
     cards = (quick_polls.render_poll(tx, poll, visit.l10n, member.id) for poll in polls)
     return [
         card for card in cards if answer_card is None or _identify_poll(card) != _identify_poll(answer_card)

@@ -29,6 +29,7 @@ ALWAYS = (
     "/people",
     "/meetings",
     "/start",
+    "/polls",
     "/groups",
     "/decisions",
     "/decisions?q=training",
