@@ -53,7 +53,12 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     allowed_forms = {form_name for form_name, group_ids in groups_by_form.items() if group.id in group_ids}
     # One update more than fits on the page shows whether there are older ones.
     latest_updates = tx.updates.list_latest(
-        group.id, MAX_POSTS_PER_PAGE + 1, read_before_id(visit), skip_empty=True, with_announcements=True
+        group.id,
+        MAX_POSTS_PER_PAGE + 1,
+        read_before_id(visit),
+        skip_empty=True,
+        skip_withdrawn=True,
+        with_announcements=True,
     )
     call = tx.calls.get_next(group.id)
     return build_group_heading(tx, group, visit) | {

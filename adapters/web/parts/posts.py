@@ -54,12 +54,10 @@ def list_posts(tx: Transaction, latest: Sequence[Update], visit: Visit, *, shows
 
     Pass one update more than `MAX_POSTS_PER_PAGE`, to show whether there are older ones. "older" is the value
     of `?before=` for the next page, or 0 if there is none. With `shows_group`, each post names its group.
+
+    Leave out withdrawn updates. One that a lead has hidden has `withdrawn_at` too, but it gets an entry.
     """
-    # Withdrawn updates are left out. An update that a lead has hidden has `withdrawn_at` too, but it keeps an
-    # entry in the list.
-    updates = [
-        update for update in latest[:MAX_POSTS_PER_PAGE] if update.hidden or update.withdrawn_at is None
-    ]
+    updates = latest[:MAX_POSTS_PER_PAGE]
     replies = tx.remarks.of_updates([update.id for update in updates])
     actor = visit.find_asker(tx)
     posts: list[Content] = []

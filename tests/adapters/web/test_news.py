@@ -5,6 +5,7 @@ from collections.abc import Iterable
 
 import pytest
 
+from adapters.web.parts.posts import MAX_POSTS_PER_PAGE
 from bot.domain.expecting import expect
 from bot.ports import Transaction
 from tests.adapters.web.rig import Browser, Page, Website
@@ -72,6 +73,21 @@ def test_home_has_only_the_news_of_ones_groups_and_none_that_is_hidden(site: Web
     site.run(lambda tx: tx.memberships.leave(find_group(tx).id, tx.people.find_by_name(READER)[0].id))
 
     assert "The module is live." not in ana.get("/chat").text
+
+
+def test_withdrawn_updates_take_no_place_on_a_groups_page(site: Website) -> None:
+    post(site, "The module is live.")
+    hidden = post(site, "Call 555 0100.")
+    site.run(lambda tx: tx.updates.withdraw(hidden, "It is private."))
+    withdrawn = [post(site, "Sorry, wrong group.") for _ in range(MAX_POSTS_PER_PAGE)]
+    site.run(lambda tx: [tx.updates.withdraw(number) for number in withdrawn])
+
+    page = site.member(READER).get("/groups/training")
+
+    assert "No updates yet" not in page.text
+    assert "The module is live." in page.text
+    assert f'id="update-{hidden}"' in page.html
+    assert not re.search("555|wrong group", page.text)
 
 
 @pytest.mark.parametrize("path", [*PAGES, "/updates/{}"])
