@@ -174,6 +174,7 @@ GROUPS = (
     part("/groups/training", c.UPDATE, CONFIRMED),
     part("/groups/training", c.CALL, CONFIRMED),
     part("/groups/training", c.POLL, IN_GROUP | SECRETARY),
+    part("/groups/training", "Leave</button>", IN_GROUP),
     page("/groups/training/about", "Training", SIGNED_IN | IF_PUBLIC),
     page("/groups/training/documents", c.FILE_NAME, CONFIRMED),
     part("/groups/training/documents", c.REPLYS_FILE_NAME, CONFIRMED),

@@ -184,6 +184,21 @@ def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
     assert site.visitor().get("/groups/nothing").status == 404
 
 
+def test_a_member_leaves_a_group_on_its_page(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+
+    page = ana.press(ana.get("/groups/training"), "Leave")
+
+    assert "You have left Training" in page.text
+    assert "<h1>Training</h1>" in page.html
+    assert "Leave</button>" not in page.html
+    assert "Join</button>" in page.html
+
+    question = ana.press(ana.get("/groups/preparedness"), "Leave")  # she leads it
+    assert "You have left" not in question.text
+    assert "Leave group</button>" in question.html
+
+
 def test_group_pages_need_a_sign_in_if_the_board_is_not_public(story: Path) -> None:
     with website(story, board="members") as site:
         assert site.visitor().get("/groups/training").form("code")
