@@ -222,6 +222,7 @@ VOTES = (
     page("/votes/{open_group_vote}", c.COMMENT, CONFIRMED),
     page("/votes/{closed_group_vote}", c.CLOSED_GROUP_VOTE, CONFIRMED),
     page("/votes/{pending_vote}", c.REASON, CONFIRMED),
+    part("/votes/{pending_vote}", "{receipt}", DELEGATE),
     page("/votes/{final_vote}", c.FINAL_VOTE, CONFIRMED | BOARD_READERS),
     part("/votes/{final_vote}", "Andes Supply", CONFIRMED),
     page("/votes/{election}", c.ELECTION, CONFIRMED),

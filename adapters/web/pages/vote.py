@@ -21,6 +21,8 @@ from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.expecting import expect
 from bot.domain.policy import Action, is_allowed
+from bot.domain.profiles import Secrecy
+from bot.domain.votes.receipts import format_receipt
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import vote_figures
@@ -83,8 +85,31 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     else:
         card = votes.render_vote(tx, vote, visit.l10n, RELATIVE_BASE_URL)
     page = _build_closed_page(tx, vote, card, visit)
-    # "again" is the path of a form that starts a new vote from this one, or "".
-    return page | {"again": find_repeat_path(tx, vote, list_groups_by_form(tx, visit))}
+    return page | {
+        # The path of a form that starts a new vote from this one, or "".
+        "again": find_repeat_path(tx, vote, list_groups_by_form(tx, visit)),
+        "receipts": _list_own_receipts(tx, vote, visit),
+    }
+
+
+def _list_own_receipts(tx: Transaction, vote: Vote, visit: Visit) -> list[tuple[str, str]]:
+    """Returns the reader's receipts, each with its unit's name on the roll. A secret vote shows none.
+
+    The holder of proxies has several. A ballot that the secretariat entered for the reader is theirs too.
+    """
+    if vote.rule.secrecy is not Secrecy.OPEN:
+        return []
+    member_id = expect(visit.member).id
+    ballots = [ballot for ballot in tx.ballots.list_current(vote.id) if ballot.member_id == member_id]
+    unit_and_rank = tx.voters.find_unit_of(vote, member_id)
+    unit_ballot = facts.find_own_ballot(tx, vote, *unit_and_rank) if unit_and_rank else None
+    if unit_ballot and unit_ballot.is_recorded:
+        ballots.append(unit_ballot)
+    return [
+        (expect(tx.rolls.get_unit(vote.id, ballot.unit)).name, format_receipt(ballot.nonce))
+        for ballot in ballots
+        if ballot.nonce  # the oldest ballots have no receipt
+    ]
 
 
 def _render_counted_vote(tx: Transaction, vote: Vote, visit: Visit) -> Card:
@@ -156,6 +181,7 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
         "parts": parts,
         "can_be_checked": vote.state in COUNTED_STATES,
         "again": "",
+        "receipts": [],
     }
 
 

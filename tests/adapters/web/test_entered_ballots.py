@@ -41,3 +41,5 @@ def test_the_secretary_enters_a_ballot_and_the_pages_show_it(room: Website) -> N
     room.sends_what_is_due()
     for path in ("/meetings/1", "/votes/1"):
         assert "The secretariat entered 1 ballot." in sam.get(path).text
+    assert "Receipt: " in room.member("Maud").get("/votes/1").text
+    assert sam.get("/votes/1").text.count("Receipt: ") == 1  # not the one that he entered

@@ -4,17 +4,19 @@ import io
 import json
 import re
 import zipfile
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 from playwright.sync_api import Browser as Chromium
 
 from bot.domain.expecting import expect
+from bot.domain.profiles import Secrecy
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.ports import Transaction
 from manifest import verify
 from tests.adapters.web.browsers import context, signed_in
-from tests.adapters.web.rig import Browser, Page, Website
+from tests.adapters.web.rig import Browser, Page, Website, opened
 
 CODE = re.compile(r"Receipt: (\S{4}-\S{4}-\S{4})")
 
@@ -78,6 +80,45 @@ def test_a_receipt_finds_ones_vote_and_proves_it_by_itself(site: Website) -> Non
     assert code in ana.get("/votes/3").text
     assert verify.leads_to(kept) == kept["root"]
     assert verify.receipt_of(json.loads(kept["entry"])) == code
+
+
+def close_vote(site: Website, number: int) -> None:
+    site.clock.advance_to(site.run(lambda tx: expect(tx.votes.get(number)).closes_at) + timedelta(minutes=1))
+    site.sends_what_is_due()
+
+
+def test_a_closed_vote_shows_a_voter_their_own_receipt(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    ana.says("vote 3 no")
+    code = voted(site, ana)
+    close_vote(site, 3)
+
+    page = ana.get("/votes/3")
+
+    assert "Verify this result" in page.text
+    assert CODE.findall(page.text) == [code]
+    assert f'href="/receipts/{code}"' in page.html
+    assert "Recorded choice: Yes" in ana.get(f"/receipts/{code}").text
+    assert "receipt" not in site.member("Wei Lin Tan").get("/votes/3").text.lower()  # she has not voted
+
+
+@pytest.mark.parametrize("secrecy", [Secrecy.CONFIDENTIAL, Secrecy.SEALED])
+def test_a_closed_secret_vote_shows_no_receipt(site: Website, secrecy: Secrecy) -> None:
+    def make_secret(tx: Transaction) -> None:
+        profiles = tuple(replace(profile, secrecy=secrecy) for profile in tx.community.profiles)
+        tx.load_community(replace(tx.community, profiles=profiles), "")
+
+    site.run(make_secret)
+    number = opened(site, "group-choice")
+    ana = site.member("Ana Reyes")
+    ana.says(f"vote {number} A")
+    assert CODE.search(ana.get(f"/votes/{number}").text)
+    close_vote(site, number)
+
+    page = ana.get(f"/votes/{number}")
+
+    assert "Verify this result" in page.text
+    assert not CODE.search(page.text)
 
 
 def test_another_members_receipt_confirms_the_ballot_but_hides_the_choice(site: Website) -> None:
