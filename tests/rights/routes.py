@@ -153,6 +153,7 @@ HOME = (
 
 PEOPLE = (
     page("/me", "About you</h1>", SIGNED_IN),
+    part("/me", c.LEADS_ADDRESS, LEAD),
     page("/my-data", "{mail}", SIGNED_IN),
     page("/my-data.html", "{mail}", SIGNED_IN),
     page("/my-data.json", "{mail}", SIGNED_IN),
