@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, case, cast, delete, exists, func, select, update
+from sqlalchemy import ColumnElement, Select, case, cast, delete, exists, func, select, update
 
 from bot.domain.files import FileProblem, FileState, StoredFile
 from bot.domain.keys import Key
@@ -128,6 +128,13 @@ class Files(Subject):
         query = select(attachments.c.subject).where(select_subject_id(Key.REMARK).is_not(None), ~has_text)
         return self._sql.execute(query.distinct().limit(limit)).scalars().all()
 
+    def list_unpinned_of_replies(self, before: datetime, limit: int) -> list[tuple[str, int]]:
+        """Returns (subject, file id) for the unpinned files of the replies written before `before`."""
+        is_old = exists().where(remarks.c.id == select_subject_id(Key.REMARK), remarks.c.at < before)
+        query = select(attachments.c.subject, attachments.c.file_id)
+        rows = self._sql.execute(query.where(attachments.c.pinned_at.is_(None), is_old).limit(limit))
+        return [(row.subject, row.file_id) for row in rows]
+
     def attach(self, subject: str, file_id: int) -> None:
         """Attaches a file to a subject. This is idempotent."""
         with self._sql.limit_to_part(attachments, subject):
@@ -151,10 +158,14 @@ class Files(Subject):
     def delete_attached(self, subject: str) -> None:
         """Detaches the files of a subject, and deletes those that no other subject has."""
         for file in self.list_attached(subject):
-            self.lock(file.id)
-            self.detach(subject, file.id)
-            if not self.list_subjects(file.id):
-                self.delete(file.id)
+            self.delete_attachment(subject, file.id)
+
+    def delete_attachment(self, subject: str, file_id: int) -> None:
+        """Detaches a file from a subject, and deletes it unless another subject has it."""
+        self.lock(file_id)
+        self.detach(subject, file_id)
+        if not self.list_subjects(file_id):
+            self.delete(file_id)
 
     def delete(self, file_id: int) -> None:
         """Deletes a file that is attached to nothing."""
@@ -194,6 +205,13 @@ def select_subject_id(kind: Key) -> ColumnElement[int]:
     prefix = kind.of("")
     number = func.substr(attachments.c.subject, len(prefix) + 1)
     return case((attachments.c.subject.startswith(prefix), cast(number, Id)))
+
+
+def select_replies_with_pins() -> Select[int]:
+    """Selects the ids of the replies that have a stored file which is pinned."""
+    reply_id = select_subject_id(Key.REMARK)
+    is_pinned = attachments.c.pinned_at.is_not(None), files.c.state == FileState.KEPT
+    return select(reply_id).select_from(attachments.join(files)).where(reply_id.is_not(None), *is_pinned)
 
 
 def read_file(row: Any) -> StoredFile:  # noqa: ANN401 - a row

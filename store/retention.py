@@ -14,6 +14,8 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.search import PieceKind
 from bot.domain.people.retention import PersonalDataKind, RetentionPeriods
 from bot.domain.tools.tokens import POSTING_WINDOW
+from bot.domain.votes.remarks import FILES_ONLY_TEXT
+from store.files import select_replies_with_pins
 from store.requests import ANSWER_RETENTION
 from store.schema.archive import archive
 from store.schema.groups import absences, call_absences, report_drafts, update_drafts, update_versions
@@ -61,12 +63,23 @@ class Retention(Subject):
         requests and the idempotency keys of API posts expire after a day.
         """
         now = self._sql.now
+        self._erase_texts_of_pinned_replies(now - periods[PersonalDataKind.WORDS])
         expired = [
             *_list_expiry_conditions(periods, now),
             (requests, requests.c.at < now - ANSWER_RETENTION),
             (token_posts, token_posts.c.at < now - POSTING_WINDOW),
         ]
         return any(_delete_batch(self._sql, table, condition, limit) == limit for table, condition in expired)
+
+    def _erase_texts_of_pinned_replies(self, before: datetime) -> None:
+        """Turns the expired replies that have a pinned file into replies without words.
+
+        Their rows stay, because a reply decides who may read its files.
+        """
+        has_words = remarks.c.text.not_in(("", FILES_ONLY_TEXT))
+        is_due = remarks.c.id.in_(select_replies_with_pins()), remarks.c.at < before, has_words
+        for reply_id in self._sql.execute(select(remarks.c.id).where(*is_due)).scalars().all():
+            self._sql.update(remarks, reply_id, text=FILES_ONLY_TEXT)
 
 
 def _delete_batch(sql: Sql, table: Table, is_expired: ColumnElement[bool], limit: int) -> int:
@@ -80,7 +93,7 @@ def _list_expiry_conditions(
 ) -> Iterator[tuple[Table, ColumnElement[bool]]]:
     """Yields (table, condition for its rows that have expired by `at`).
 
-    Unsent messages and open votes never expire.
+    Unsent messages, open votes and replies with a pinned file never expire.
     """
     cutoffs = {kind: at - period for kind, period in periods.items()}
     # These expire as messages: private messages (`deliveries`), calendar invitations, replies that are kept
@@ -101,9 +114,9 @@ def _list_expiry_conditions(
     yield clicks, clicks.c.vote_id.in_(select(votes.c.id).where(votes.c.closed_at < message_cutoff))
     reply_cutoff = cutoffs[expect(INVENTORY[remarks.name].data_kind)]
     yield archive, (archive.c.kind == PieceKind.REPLY.value) & (archive.c.at < reply_cutoff)
+    yield remarks, (remarks.c.at < reply_cutoff) & remarks.c.id.not_in(select_replies_with_pins())
     # Each of these tables has the retention period of its own kind of data.
     for time_column in (
-        remarks.c.at,
         update_versions.c.at,
         minute_versions.c.at,
         absences.c.until,

@@ -1,4 +1,7 @@
-"""Deletes the files that were never posted, and those of replies whose text is gone."""
+"""Deletes the files that were never posted, and those of expired or erased replies.
+
+A pinned file does not expire with its reply.
+"""
 
 from bot.domain.files import UNPOSTED_FILE_LIFETIME, FileProblem, FileState
 from bot.domain.people.retention import PersonalDataKind
@@ -25,4 +28,8 @@ def expire_files(tx: Transaction) -> bool:
     lost_replies = tx.files.list_lost_replies(limit=2)
     for subject in lost_replies[:1]:
         tx.files.delete_attached(subject)
-    return len(expired) > MAX_FILES_PER_TRANSACTION or len(lost_replies) > 1
+    # An expired reply stays for its pinned files, but loses the others.
+    unpinned = tx.files.list_unpinned_of_replies(tx.now - tx.community.keep[PersonalDataKind.WORDS], limit=2)
+    for subject, file_id in unpinned[:1]:
+        tx.files.delete_attachment(subject, file_id)
+    return len(expired) > MAX_FILES_PER_TRANSACTION or len(lost_replies) > 1 or len(unpinned) > 1

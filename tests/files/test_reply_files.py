@@ -11,6 +11,7 @@ from bot.commands.access import MemberActor
 from bot.domain.files import MAX_ATTACHED_FILES
 from bot.domain.meetings.search import PieceKind
 from bot.domain.people.retention import ERASURE_DELAY, YEAR
+from bot.domain.votes.remarks import FILES_ONLY_TEXT
 from bot.home.file_rights import may_read_file
 from bot.people.erasure import erase_expired
 from bot.ports import Transaction
@@ -251,6 +252,37 @@ def test_the_files_and_search_entries_of_old_replies_expire_with_them(club: File
     assert club.count_stored_bytes() == len(make_pdf())
     words = club.do(lambda tx: " ".join(tx._sql.execute(select(archive.c.words)).scalars())).split()
     assert {"fumigation", "tracked", "ventilation", "newer"} & {*words} == {"ventilation", "newer"}
+
+
+def test_a_pinned_file_outlives_its_replys_text_and_other_files_until_it_is_unpinned(club: FileClub) -> None:
+    reply(club, COPY | {"other.pdf": make_pdf()})
+    club.does("Jo", "pin file tracked.pdf")
+
+    club.now += 5 * YEAR + timedelta(days=1)
+    club.do(erase_expired)
+
+    assert "tracked.pdf" in read_view(club.chats("Lee", "documents woodwork"))
+    assert can_download(club, "Lee")
+    assert club.count_stored_bytes() == len(COPY["tracked.pdf"])
+    assert club.do(lambda tx: [one.text for one in tx.remarks.of_update(1)]) == [FILES_ONLY_TEXT]
+    assert PieceKind.REPLY not in list_indexed(club)
+
+    club.does("Jo", "unpin file tracked.pdf")
+    club.do(erase_expired)
+
+    assert club.count_stored_bytes() == 0
+    assert not club.do(lambda tx: tx.remarks.of_update(1))
+
+
+def test_a_pinned_file_that_was_removed_does_not_keep_its_reply(club: FileClub) -> None:
+    reply(club)
+    club.does("Jo", "pin file tracked.pdf")
+    club.do(lambda tx: tx.files.remove(1, "Private addresses"))
+
+    club.now += 5 * YEAR + timedelta(days=1)
+    club.do(erase_expired)
+
+    assert club.do(lambda tx: (tx.remarks.get(1), tx.files.get(1))) == (None, None)
 
 
 @pytest.mark.parametrize("name", ["Max", "Sam"])
