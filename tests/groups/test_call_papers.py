@@ -4,7 +4,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
+from bot.domain.people.people import IdentityKey, Platform
+from bot.requests import ConversationKey, Reply, Request, split_command
 from tests.groups.steps import receive
 from tests.rigs.office import as_form, read_untouched
 from tests.rigs.reading import lines
@@ -126,3 +129,48 @@ def test_a_private_groups_call_has_no_page_for_outsiders(call: Timely) -> None:
 
     assert "Call 1 was not found" in call.says("eva", "show-call 1")
     assert "Budget for Dakar" in call.says("ben", "show-call 1")
+
+
+def write_message(office: Timely, line: str, *, is_edit: bool = False) -> Reply:
+    """Ana sends her one private message, or edits it."""
+    ana = IdentityKey(Platform.WEB, "web", "ana")
+    chat = ConversationKey(Platform.WEB, "web", "ana", personal=True)
+    return office.replies(Request(line, ana, chat, *split_command(line), origin="message-1", is_edit=is_edit))
+
+
+def read_paper(office: Timely) -> str:
+    return office.do(lambda tx: expect(tx.updates.get(1)).text)
+
+
+@pytest.mark.parametrize(("command", "hours"), [("call-agenda", -1), ("call-notes", 2)])
+def test_editing_the_message_changes_the_text_without_the_commands_words(
+    call: Timely, command: str, hours: int
+) -> None:
+    call.now = START + timedelta(hours=hours)
+    write_message(call, f"{command} 1 “Fuel”")
+    long_text = "\n".join(f"- Item {number}: **fuel** for the trucks" for number in range(70))
+
+    for typed, text in (
+        (f"{command} 1 “Fuel and tyres”", "Fuel and tyres"),
+        (f"{command} 1 Fuel for 2 trucks", "Fuel for 2 trucks"),
+        (f"{command} 1 {long_text}", long_text),
+        ("Report from Goma: the trucks are here", "Report from Goma: the trucks are here"),
+        ("Output of the workshop is ready", "Output of the workshop is ready"),
+    ):
+        write_message(call, typed, is_edit=True)
+        assert read_paper(call) == text
+
+
+def test_an_edit_that_is_another_or_a_faulty_command_changes_no_text(call: Timely) -> None:
+    write_message(call, "call-agenda 1 “Fuel”")
+
+    for typed in (
+        "call-agenda 1",
+        "call-agenda Fuel and tyres",
+        "preview-report training All is well",
+        "report training on track: All is well",
+        "announce training: The office is closed",
+        'poll "Lunch?" "Pizza" "Curry"',
+    ):
+        reply = write_message(call, typed, is_edit=True)
+        assert (reply.view.title, read_paper(call)) == ("Editing your message had no effect", "Fuel"), typed

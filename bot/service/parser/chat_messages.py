@@ -11,6 +11,7 @@ or a `Reply` that asks back. `request.origin` identifies the chat message, even 
 from contextlib import suppress
 from dataclasses import replace
 
+from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.commands.fitting import Fitter
 from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
@@ -21,13 +22,15 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.remarks import accepts_comments
 from bot.facts.channels import find_thread_key
 from bot.facts.questions import find_question
+from bot.groups.cards.call_papers import AGENDA_COMMAND, NOTES_COMMAND
 from bot.groups.cards.replies import REPLY_COMMAND
 from bot.groups.commands.thread_remarks import SHARE_MESSAGE_COMMAND, SHARE_REPLY_COMMAND
-from bot.home.commands.documents import ADD_DOCUMENT_COMMAND
 from bot.ports import Transaction
+from bot.reading.commands import read_command
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.requests import Args, Reply, Request
+from bot.service.parser.alternatives import POSTING_COMMANDS
 from bot.service.parser.typed_lines import read_line
 from bot.votes.choices import build_ballot_reader
 from bot.votes.reading.replies import find_answered_vote, is_ballot_pending, read_vote_or_poll_reply
@@ -49,11 +52,8 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
     intent = meaning if isinstance(meaning, Intent) else Intent(command="", args=Args())
     source = ctx.member.id, ctx.request.origin  # the author and the chat message
     if ctx.tx.updates.find_by_origin(*source) or ctx.tx.update_drafts.find_by_origin(*source):
-        # The message has become an update or a preview, so its new text is one too, whatever it looks like.
-        if intent.command == ADD_DOCUMENT_COMMAND:  # the command's words are no part of the update
-            raise build_edit_refusal()
-        if intent.command not in ("update", "preview-update"):
-            intent = Intent("preview-update", Args.from_names({"text": typed}))
+        # The message has become an update or a preview, so its new text is one too.
+        intent = _read_as_update(typed, intent, Fitter(ctx, registry))
         return replace(intent, is_certain=True, alternatives=())
     place = find_message_place(ctx)
     remark = ctx.tx.remarks.find_by_message(place) if place else None
@@ -63,6 +63,35 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
     if remark and not ctx.request.is_addressed:  # it does not begin with `/wg` or a mention
         return _build_share_intent(typed, remark.subject)
     raise build_edit_refusal()
+
+
+def _read_as_update(typed: str, intent: Intent, fitter: Fitter) -> Intent:
+    """Returns the intent that gives an update the text of its edited message.
+
+    `intent` is the parser's result. A command's own words must never become a part of the update. So the
+    commands for an update, a call's agenda and its notes give only their text, and all others are refused.
+    """
+    line = Line(typed, fitter)
+    attempt = read_command(line) or line.attempt
+    text = typed
+    if attempt and attempt.command.name in (AGENDA_COMMAND, NOTES_COMMAND):
+        text = attempt.values.get("text", "")
+        if not (attempt.fits and text):
+            raise build_edit_refusal()
+    elif intent.command in POSTING_COMMANDS:
+        return intent
+    elif attempt and _is_meant_as_command(typed, attempt.command, intent):
+        raise build_edit_refusal()
+    return Intent("preview-update", Args.from_names({"text": text}))
+
+
+def _is_meant_as_command(typed: str, command: Command, intent: Intent) -> bool:
+    """Whether a line that begins with a command's name is that command, even if it has a mistake.
+
+    With a capital letter, the name may be the first word of a sentence: “Output of the workshop is ready”.
+    """
+    is_post = command.takes_files and (intent.command == command.name or typed[:1].islower())
+    return intent.is_certain or is_post
 
 
 def read_deletion(ctx: Context) -> Intent | None:
