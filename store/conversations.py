@@ -39,9 +39,8 @@ class Conversations(Subject):
     def add_if_new(self, key: ConversationKey) -> None:
         if self.get(key) is None:
             key_columns = {"platform": key.platform.value, "tenant": key.tenant, "external": key.id}
-            self._sql.insert_if_new(
-                conversations, **key_columns, personal=key.personal, reference="", zone="", languages=[]
-            )
+            blank_columns = {"reference": "", "zone": "", "parked": "", "languages": []}
+            self._sql.insert_if_new(conversations, **key_columns, **blank_columns, personal=key.personal)
 
     def park(self, key: ConversationKey, reason: str) -> None:
         """Marks a conversation as unreachable until somebody writes there."""

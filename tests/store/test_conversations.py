@@ -114,3 +114,9 @@ def test_a_message_that_is_recorded_while_its_channel_gets_a_new_id_can_be_edite
     asyncio.run(run_both())
 
     assert postgres.read(lambda tx: tx.slots.find_key(NOW, "C1:17.5")) == "vote:1"
+
+
+def test_a_conversation_in_which_nobody_has_written_can_be_added(database: Database) -> None:
+    database.run(lambda tx: tx.conversations.add_if_new(NOW))
+
+    assert expect(database.read(lambda tx: tx.conversations.get(NOW))).key == NOW
