@@ -201,6 +201,8 @@ GROUPS = (
     page("/polls", "All polls</h1>", CONFIRMED),
     part("/polls", c.POLL, IN_GROUP | SECRETARY),
     part("/polls?group=training", c.POLL, IN_GROUP | SECRETARY),
+    part("/polls/{poll}", "answers.xlsx", only("group-member") | SECRETARY),
+    page("/polls/{poll}/answers.xlsx", c.POLL_OPTION, only("group-member") | SECRETARY),
     page("/calls/{call}", c.CALL_LINK, CONFIRMED),
 )
 
@@ -435,6 +437,7 @@ SECRETS = {
     c.UPDATE: MEMBERS,
     c.UPDATE_WITHOUT_REPORT: MEMBERS,
     c.POLL: IN_GROUP | SECRETARY,
+    c.POLL_OPTION: IN_GROUP | SECRETARY,
     c.REPORT: MEMBERS,
     c.UNPUBLISHED_REPORT: MEMBERS,
     c.REPORT_DRAFT: REPORTERS,

@@ -213,7 +213,7 @@ class WebWorld:
         self._say("lead", f"hide {self._reply('hidden_reply', 'Here are the drivers.')} It names people.")
         self._post("report", "secretary", f"report procurement needs help: {contents.REPORT}")
         self._keep_report_draft()
-        self._say("group-member", f"askgroup training “{contents.POLL}?” Rice, Beans")
+        self._say("group-member", f"askgroup training “{contents.POLL}?” {contents.POLL_OPTION}, Beans")
         self.places["poll"] = "1"
         vote = self._open_vote("open_group_vote", "lead", f"training “{contents.OPEN_GROUP_VOTE}?”")
         self._say("group-member", f"comment {vote} {contents.COMMENT}?")

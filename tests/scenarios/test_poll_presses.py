@@ -2,6 +2,9 @@
 
 import pytest
 
+from tests.adapters.web.rig import Browser
+from tests.adapters.web.test_spreadsheets import read_rows
+from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
 from tests.scenarios.slack_person import SlackPerson, labels
 from tests.scenarios.teams_person import TeamsPerson
@@ -146,3 +149,39 @@ def test_somebody_adds_an_option_in_the_form_of_each_chat(
     until(lambda: "*Cakes* <!here>" in buttons(in_teams.card))
     until(lambda: "*Cakes* <!here>" in labels(in_slack.blocks))
     assert mentions(in_slack) == []
+
+
+def download_answers(town: Town, shown: object) -> list[dict[str, str]]:
+    """Follows the private link in a message, and returns the rows of its spreadsheet."""
+    browser = Browser(town.server.url)
+    page = browser.get(find_in(repr(shown), r"(/sign-in\?code=[\w-]+&to=[\w/.]+)"))
+    return read_rows(browser.press(page, "Sign in").body)
+
+
+def test_a_secretary_downloads_the_answers_from_a_slack_channel(stage: Town) -> None:
+    author, secretary = stage.newcomer("slack"), stage.secretary
+    assert isinstance(secretary, SlackPerson)
+    poll = ask_in_slack(stage, author, JOBS)
+    author.presses("Stall", "Which jobs")
+
+    press_in_slack(stage, secretary, poll, "See who answered")
+    press_in_slack(stage, secretary, stage.slack.ephemerals(TEAM, secretary.user)[-1], "Download answers")
+
+    rows = download_answers(stage, stage.slack.ephemerals(TEAM, secretary.user)[-1].blocks)
+    assert rows == [{"Name": author.name, "Set-up": "", "Stall": "1", "Clean-up": ""}]
+
+
+def test_the_author_downloads_the_answers_from_a_teams_channel(
+    town: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
+) -> None:
+    author, member = teams_voters
+    poll = ask_in_teams(town, author, teams_channel, f"{JOBS} anonymous")
+    member.presses("Stall", "Which jobs")
+    author.presses("Show my answer", "Which jobs")
+
+    author.presses("Download answers", "Which jobs")
+
+    own_messages = [one.activity for one in town.teams.log.all() if one.only_for is author.user]
+    rows = download_answers(town, own_messages[-1])
+    assert rows == [{"Responses": "1", "Set-up": "0", "Stall": "1", "Clean-up": "0"}]
+    assert "sign-in" not in repr(poll.seen_by(member.user))

@@ -85,6 +85,7 @@ def test_a_tie_offers_each_of_its_dates(led: Timely) -> None:
         "Schedule call: Sat, 19 Sept, 10:00 UTC",
         "See who answered",
         "Reopen",
+        "Download answers",
         "Delete poll",
     ]
     assert "2026-09-19" in str(as_form(led.presses("ana", result, "Schedule call: Sat, 19 Sept, 10:00 UTC")))

@@ -1,4 +1,4 @@
-"""Writes a table as an .xlsx file. Every cell is text, so a spreadsheet never runs a name as a formula."""
+"""Writes a table as an .xlsx file. A string always stays text, so a name never runs as a formula."""
 
 from collections.abc import Sequence
 from io import BytesIO
@@ -11,7 +11,7 @@ _TEXT_FORMAT = "@"
 """The number format that keeps a cell as text when somebody edits it."""
 
 
-def write_xlsx(header: Sequence[str], rows: Sequence[Sequence[str]]) -> bytes:
+def write_xlsx(header: Sequence[str], rows: Sequence[Sequence[str | int]]) -> bytes:
     from xlsxwriter import Workbook  # noqa: PLC0415 - few people download a list
 
     file = BytesIO()
@@ -20,9 +20,11 @@ def write_xlsx(header: Sequence[str], rows: Sequence[Sequence[str]]) -> bytes:
         plain = workbook.add_format({"num_format": _TEXT_FORMAT})
         bold = workbook.add_format({"num_format": _TEXT_FORMAT, "bold": True})
         for column, cells in enumerate(zip(header, *rows, strict=True)):
-            longest_cell = max(map(len, cells))
+            longest_cell = max(len(str(cell)) for cell in cells)
             sheet.set_column(column, column, width=min(longest_cell, MAX_COLUMN_WIDTH) + 2)
-            for row, cell in enumerate(map(make_printable, cells)):
-                cell_format = bold if row == 0 else plain
-                sheet.write_string(row, column, cell, cell_format)
+            for row, cell in enumerate(cells):
+                if isinstance(cell, int):
+                    sheet.write_number(row, column, cell)
+                else:
+                    sheet.write_string(row, column, make_printable(cell), bold if row == 0 else plain)
     return file.getvalue()

@@ -1,4 +1,4 @@
-"""The list of members and a meeting's participants, as spreadsheets for the secretariat."""
+"""The list of members, a meeting's participants and the answers to a poll, as spreadsheets."""
 
 from collections import defaultdict
 from functools import partial
@@ -13,10 +13,15 @@ from adapters.uploads.file_types import XLSX
 from adapters.web.downloads import build_download_response
 from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Visit
+from bot.domain.expecting import expect
+from bot.domain.spelling import fold_text
 from bot.facts.directory import search_directory
 from bot.facts.participants import Participant, list_participants
+from bot.facts.people import name_in_document
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.votes.cards.poll_options import name_options
+from bot.votes.poll_downloads import may_download_answers
 
 MEMBER_COLUMNS = ("name", "organisation", "class", "mail", "group", "role", "language")
 """The columns that the import of a list reads. "class" is the kind of the organisation."""
@@ -38,9 +43,15 @@ def routes(site: Site) -> list[Route]:
             raise NoSuchPage
         return build_download_response(content, XLSX.media_type, f"participants-{number}.xlsx")
 
+    async def download_answers(request: HttpRequest, visit: Visit) -> Response:
+        number = request.path_params["number"]
+        content = await site.read_or_404(visit.viewer, partial(_write_answers, number=number, visit=visit))
+        return build_download_response(content, XLSX.media_type, f"poll-{number}.xlsx")
+
     return [
         Route("/people.xlsx", site.require_sign_in(download_members)),
         Route("/meetings/{number:int}/participants.xlsx", site.require_sign_in(download_participants)),
+        Route("/polls/{number:int}/answers.xlsx", site.require_sign_in(download_answers)),
     ]
 
 
@@ -123,3 +134,27 @@ def _describe_participant(participant: Participant, l10n: Localizer) -> dict[str
         "presence": l10n.name("presence", participant.presence.value) if participant.presence else "",
         "left": yes if participant.has_left else "",
     }
+
+
+def _write_answers(tx: Transaction, number: int, visit: Visit) -> bytes | None:
+    """Returns an XLSX file with a column for each option of a poll, or None if the reader may not have it.
+
+    Each person has a row, with a 1 for each option that they chose, so that a column adds up to its count. An
+    anonymous poll has only one row, with the counts.
+    """
+    poll = tx.quick_polls.get(number)
+    if poll is None or not may_download_answers(tx, poll, expect(visit.member)):
+        return None
+    l10n = visit.l10n
+    options = name_options(poll, l10n, visit.zone)
+    if poll.anonymous:
+        tally = tx.quick_polls.tally(poll)
+        counts = [tally.counts[option - 1] for option in options]
+        return write_xlsx([l10n.words("Responses"), *options.values()], [[tally.people, *counts]])
+    answers = tx.quick_polls.answers(poll.id)
+    people = [(name_in_document(one, l10n), answers[one.id]) for one in tx.people.list_by_ids(answers)]
+    people.sort(key=lambda person: fold_text(person[0]))
+    rows: list[list[str | int]] = [
+        [name, *(1 if option in chosen else "" for option in options)] for name, chosen in people
+    ]
+    return write_xlsx([l10n.words("Name"), *options.values()], rows)

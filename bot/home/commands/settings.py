@@ -27,6 +27,7 @@ from bot.phrases import Cell, gettext_noop
 from bot.prompts.cards import reminders
 from bot.requests import Reply
 from bot.views import PAGE_PATHS, Element, Link, Strong
+from bot.votes.poll_downloads import authorise_poll_download
 
 router = Router()
 
@@ -38,6 +39,7 @@ _LINK_LABELS = {
     "files/add/*": gettext_noop("Add a file"),
     "files/*": gettext_noop("Open the file"),
     "*.ics": gettext_noop("Add to calendar"),
+    "polls/*.xlsx": gettext_noop("Download answers"),
     "*.xlsx": gettext_noop("Download list"),
     "*": gettext_noop("Open on the web"),
 }
@@ -234,6 +236,7 @@ def set_zone(ctx: Context) -> Reply:
     only_shows=True,
 )
 def open_web(ctx: Context) -> Reply:
+    authorise_poll_download(ctx, ctx.text("page"))
     return reply_with_sign_in_link(ctx, ctx.text("page"))
 
 

@@ -35,6 +35,7 @@ from bot.votes.cards.poll_options import (
 from bot.votes.cards.poll_results import build_poll_call_buttons, may_schedule_call, render_poll_result
 from bot.votes.cards.questions import render_question_link
 from bot.votes.new_votes import list_pollable_groups
+from bot.votes.poll_downloads import build_download_buttons
 from bot.votes.poll_reach import find_people_elsewhere
 from bot.votes.poll_rights import may_end_poll, may_remind_of_poll, may_reopen_poll
 
@@ -233,6 +234,7 @@ def _build_menu(
         buttons.append(l10n.button("Edit", "editpoll", number, style=muted, form=True))
     if is_open and may_end:
         buttons.append(l10n.button("Close poll", "endpoll", number, style=muted))
+    buttons += build_download_buttons(tx, poll, reader, l10n, muted)
     if may_end:
         buttons.append(l10n.button("Delete poll", "deletepoll", number, style=muted))
     return tuple(buttons)

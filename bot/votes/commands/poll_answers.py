@@ -28,6 +28,7 @@ from bot.votes.commands.poll_lookup import (
     refuse_closed_poll,
 )
 from bot.votes.commands.quick_polls import check_may_poll_group, get_conversation_id, list_just_started_polls
+from bot.votes.poll_downloads import build_download_buttons
 from bot.votes.poll_posting import can_show_here, post_poll
 
 router = Router()
@@ -222,7 +223,8 @@ def answers(ctx: Context) -> Reply:
     else:
         answers_card = render_answers(ctx.tx, poll, ctx.member.zone, ctx.l10n)
         remind_buttons = build_remind_buttons(ctx.tx, poll, ctx.member, ctx.l10n)
-        card = ctx.l10n.card(answers_card.title, *answers_card.body, *remind_buttons)
+        download_buttons = build_download_buttons(ctx.tx, poll, ctx.member, ctx.l10n)
+        card = ctx.l10n.card(answers_card.title, *answers_card.body, *remind_buttons, *download_buttons)
     return Reply(card, quotes=Key.POLL.of(poll.id))
 
 
