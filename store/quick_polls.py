@@ -190,6 +190,17 @@ class QuickPolls(Subject):
         query = query.order_by(ended_at.desc().nulls_first(), polls.id.desc())
         return self._list(_read_poll, query.limit(limit).offset(offset))
 
+    def list_page(
+        self, group_ids: Collection[int], since: datetime | None, before_id: int | None, limit: int
+    ) -> Sequence[QuickPoll]:
+        """Returns these groups' polls that opened from `since` on and precede `before_id`, newest first."""
+        query = select(quick_polls).where(quick_polls.c.group_id.in_(group_ids), _IS_NOT_WITHDRAWN)
+        if since is not None:
+            query = query.where(quick_polls.c.opened_at >= since)
+        if before_id is not None:
+            query = query.where(quick_polls.c.id < before_id)
+        return self._list(_read_poll, query.order_by(quick_polls.c.id.desc()).limit(limit))
+
     def list_latest(
         self, member_id: int, conversation_id: int, group_ids: Collection[int], limit: int
     ) -> Sequence[QuickPoll]:

@@ -17,6 +17,7 @@ from adapters.web.public import has_public_page
 from bot.domain.community import GroupKind, Names, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
+from bot.domain.expecting import expect
 from bot.domain.files import StoredFile
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
@@ -31,6 +32,7 @@ from bot.domain.profiles import Body
 from bot.domain.tools.tokens import TokenScope
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import is_final
+from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.facts import endorsements, vote_figures
 from bot.facts.people import name_organisation
@@ -173,6 +175,36 @@ def convert_call(reader: ApiReader, call: Call) -> schemas.Call:
         place=call.place or None,
         online_url=call.link or None,
         url=f"{reader.url}/calls/{call.id}",
+    )
+
+
+def convert_poll(reader: ApiReader, poll: QuickPoll) -> schemas.Poll:
+    """Converts a poll to a group. It has only counts, because no token shows what a person has chosen."""
+    tally = reader.tx.quick_polls.tally(poll)
+    times = poll.times_by_number
+    options = [
+        schemas.PollOption(
+            number=number, text=text, starts_at=times.get(number), count=tally.counts[number - 1]
+        )
+        for number, text in poll.options_by_number.items()
+    ]
+    return schemas.Poll(
+        id=poll.id,
+        group=reader.tx.groups.get(expect(poll.group_id)).slug,
+        state="open" if poll.is_open(reader.tx.now) else "closed",
+        question=poll.question,
+        options=options,
+        responses=tally.people,
+        several=poll.several,
+        limit=poll.choice_limit,
+        anonymous=poll.anonymous,
+        additions=poll.allows_additions,
+        opened_at=poll.opened_at,
+        closes_at=min(poll.closes_at, poll.closed_at or poll.closes_at),
+        via=poll.via,
+        worth=schemas.Worth.SHARED,
+        notice=reader.translate_notice(schemas.Worth.SHARED),
+        url=f"{reader.url}/polls/{poll.id}",
     )
 
 

@@ -15,6 +15,7 @@ from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 from adapters.web.api import converters, schemas
 from adapters.web.api.converters import ApiReader
 from bot.domain.community import GroupKind
+from bot.domain.groups.groups import Group
 from bot.domain.meetings.search import DECISION_KINDS, NO_GROUP, Piece, PieceKind, SearchCriteria
 from bot.facts.reports import list_reports
 from bot.ports.record import PageCursor
@@ -111,12 +112,19 @@ def _get_meeting(reader: ApiReader, key: str) -> schemas.Meeting | None:
     return converters.convert_meeting(reader, meeting) if meeting else None
 
 
+def _select_groups(reader: ApiReader, params: Narrowing) -> Sequence[Group]:
+    """Returns the group that the parameter `group` names, or all groups without it."""
+    if params.group is None:
+        return reader.tx.groups.all()
+    groups = [group for group in reader.tx.groups.all() if group.slug == params.group]
+    if not groups:
+        raise InvalidParameter("group", "there is no group with this id")
+    return groups
+
+
 def _list_pieces(reader: ApiReader, params: Narrowing, *kinds: PieceKind) -> ListPage[Piece]:
     """Returns one page of the archive, newest first. A public token only gets the global meeting's votes."""
-    groups_by_slug = {group.slug: group for group in reader.tx.groups.all()}
-    if params.group is not None and params.group not in groups_by_slug:
-        raise InvalidParameter("group", "there is no group with this id")
-    groups = [groups_by_slug[params.group]] if params.group is not None else list(groups_by_slug.values())
+    groups = _select_groups(reader, params)
     if not reader.has_member_scope:
         groups = [group for group in groups if group.kind is GroupKind.PLENARY]
         kinds = tuple(kind for kind in kinds if kind is PieceKind.VOTE)
@@ -250,6 +258,28 @@ def _get_output(reader: ApiReader, key: str) -> schemas.Output | None:
     return converters.convert_output(reader, visible_output) if visible_output else None
 
 
+def _list_polls(reader: ApiReader, params: Narrowing) -> ListPage[schemas.Poll]:
+    """Returns one page of the polls to groups. The cursor is the id of the previous page's last poll."""
+    group_ids = [group.id for group in _select_groups(reader, params)]
+    before_id = None if params.cursor is None else _parse_id(params.cursor)
+    if before_id == 0:
+        raise InvalidParameter("cursor", INVALID_CURSOR_MESSAGE)
+    if not reader.has_member_scope:
+        return ListPage([])
+    # One poll more than the limit shows whether a page follows.
+    polls = reader.tx.quick_polls.list_page(group_ids, params.since, before_id, params.limit + 1)
+    items = [converters.convert_poll(reader, poll) for poll in polls[: params.limit]]
+    return ListPage(items, str(items[-1].id) if len(polls) > len(items) else None)
+
+
+def _get_poll(reader: ApiReader, key: str) -> schemas.Poll | None:
+    """A poll without a group is only for the people in its conversation, so no token reads it."""
+    poll = reader.tx.quick_polls.get(_parse_id(key)) if reader.has_member_scope else None
+    if poll is None or poll.group_id is None or poll.withdrawn_at:
+        return None
+    return converters.convert_poll(reader, poll)
+
+
 RESOURCES: tuple[Resource[Any, Any], ...] = (
     Resource(
         "groups",
@@ -290,5 +320,10 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
         "calls",
         "Groups' calls, latest first. Members only.",
         schemas.Call, schemas.Calls, Narrowing, _make_lister(PieceKind.CALL, _get_call), _get_call,
+    ),
+    Resource(
+        "polls",
+        "Polls to groups and to all members, with their counts, newest first. Members only.",
+        schemas.Poll, schemas.Polls, Narrowing, _list_polls, _get_poll,
     ),
 )  # fmt: skip

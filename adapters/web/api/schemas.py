@@ -249,6 +249,34 @@ class Result(Weighed):
     url: str
 
 
+class PollOption(Shape):
+    """An option in a poll."""
+
+    number: int = Field(description="It stays the same when another option is removed.")
+    text: str = Field(description="For a date, this is the time in RFC 3339.")
+    starts_at: Instant | None = Field(description="Null unless the option is a date with a time.")
+    count: int = Field(description="How many people have chosen it.")
+
+
+class Poll(Weighed):
+    """A poll to a group or to all members. It decides nothing, and never says who has answered."""
+
+    id: int
+    group: str = Field(description="The `id` of a group; the plenary’s if the poll is for all members.")
+    state: str = Field(description="`open` or `closed`. A closed poll can be reopened.")
+    question: str
+    options: list[PollOption]
+    responses: int = Field(description="How many people have answered.")
+    several: bool = Field(description="Whether a person can choose several options.")
+    limit: int | None = Field(description="How many options a person can choose, if `several` has a limit.")
+    anonymous: bool = Field(description="Whether members cannot see who chose what.")
+    additions: bool = Field(description="Whether anybody can add an option.")
+    opened_at: Instant
+    closes_at: Instant = Field(description="If the poll was closed early, the time at which that happened.")
+    via: str | None = Field(description="The name of the token that posted it.")
+    url: str
+
+
 class Page[T: Shape](Shape):
     """One page of a list."""
 
@@ -284,6 +312,10 @@ class Decisions(Page[Decision]):
 
 class Results(Page[Result]):
     """One page of results."""
+
+
+class Polls(Page[Poll]):
+    """One page of polls."""
 
 
 class Created(Shape):

@@ -88,7 +88,7 @@ def test_every_answer_is_as_described(api_site: Website, sees: TokenScope) -> No
             assert list(wrong(data(get(api_site, one, sees)), schema, described)) == [], one
             read += 1
     assert read > 20
-    assert {path.split("/")[1] for path in readable} == {*LISTS, "calls", "outputs"}
+    assert {path.split("/")[1] for path in readable} == {*LISTS, "calls", "outputs", "polls"}
 
 
 def test_paging_with_limit_1_returns_the_same_items_as_one_large_page(api_site: Website) -> None:

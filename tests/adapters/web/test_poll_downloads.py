@@ -1,23 +1,32 @@
-"""A poll's answers as a spreadsheet."""
+"""A poll's answers as a spreadsheet, and its counts in the API."""
 
 from collections.abc import Mapping, Sequence
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from io import BytesIO
 from typing import Any
 from zipfile import ZipFile
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
+from bot.domain.tools.tokens import TokenScope
 from bot.domain.votes.quick_polls import remove_options
 from bot.ports import Transaction
 from bot.requests import ConversationKey
-from tests.adapters.web.rig import SECRETARY, Browser, Website
+from tests.adapters.web.rig import NAMES, SECRETARY, Browser, Website
+from tests.adapters.web.test_api import data, every, get
 from tests.adapters.web.test_spreadsheets import read_rows
 from tests.rigs.office import find_group
+from tests.rigs.schema import wrong
 
 ANA, OMAR = "Ana Reyes", "Omar Haddad"
 CHANNEL = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
 ANSWERS = {OMAR: (1, 3), ANA: (2, 3), SECRETARY: (2,)}
+
+
+def prepare_site(tx: Transaction) -> None:
+    clerk = tx.people.find_by_name(SECRETARY)[0]
+    for sees in TokenScope:
+        tx.tokens.add(sees.value, sees, f"secret-{sees}", clerk.id, tx.now + timedelta(days=9))
 
 
 def add_poll(
@@ -100,3 +109,44 @@ def test_only_its_author_gets_the_poll_of_a_conversation_and_nobody_a_deleted_on
     assert [one.get(path).status for one in (ana, secretary, site.member(OMAR))] == [200, 404, 404]
     site.run(lambda tx: tx.quick_polls.withdraw(number))
     assert ana.get(path).status == 404
+
+
+def test_a_members_token_reads_the_counts_and_no_person(api_site: Website) -> None:
+    at = datetime(2031, 5, 14, 10, tzinfo=UTC)
+    named = add_poll(api_site)
+    dates = add_poll(api_site, [at.isoformat(), "None of these"], {ANA: (1,)}, dates=True, anonymous=True)
+    remove_curry(api_site, named)
+    api_site.run(lambda tx: tx.quick_polls.close(named))
+
+    poll = data(get(api_site, f"polls/{named}"))
+    date_poll = data(get(api_site, f"polls/{dates}"))
+
+    assert (poll["group"], poll["state"], poll["responses"]) == ("training", "closed", 2)
+    assert datetime.fromisoformat(poll["closes_at"]) <= api_site.run(lambda tx: tx.now)
+    assert poll["options"] == [
+        {"number": 1, "text": "Pizza", "starts_at": None, "count": 1},
+        {"number": 3, "text": "=1+1", "starts_at": None, "count": 2},
+    ]
+    assert [one["starts_at"] for one in date_poll["options"]] == ["2031-05-14T10:00:00Z", None]
+    assert not [name for name in NAMES if name in str([poll, date_poll])]
+    described = data(get(api_site, "openapi.json"))
+    assert not list(wrong(data(get(api_site, "polls")), {"$ref": "#/components/schemas/Polls"}, described))
+
+
+def test_a_token_reads_only_the_polls_to_open_groups(api_site: Website) -> None:
+    shown = [add_poll(api_site), add_poll(api_site, group="global-meeting")]
+    in_channel, deleted = add_poll(api_site, group=""), add_poll(api_site)
+    private = add_poll(api_site, group="procurement")
+    api_site.run(lambda tx: tx.quick_polls.withdraw(deleted))
+    api_site.run(lambda tx: tx.groups.set_private(find_group(tx, "procurement").id, is_private=True))
+
+    def list_ids(query: str) -> list[int]:
+        return [one["id"] for one in data(get(api_site, f"polls?{query}"))["items"]]
+
+    assert [one["id"] for one in every(api_site, "polls", limit=1)] == shown[::-1]
+    assert {get(api_site, f"polls/{number}").status for number in (in_channel, deleted, private)} == {404}
+    assert list_ids("group=training&since=2020-01-01T00:00:00Z") == shown[:1]
+    assert list_ids("group=procurement") == list_ids("since=2040-01-01T00:00:00Z") == []
+    assert get(api_site, "polls?cursor=next").status == 400
+    assert every(api_site, "polls", "public") == []
+    assert get(api_site, f"polls/{shown[0]}", "public").status == 403
