@@ -1,5 +1,6 @@
 """The page “About you”: a member's settings and groups, and which emails and reminders they get."""
 
+from collections.abc import Iterator
 from functools import partial
 
 from starlette.routing import Route
@@ -12,6 +13,7 @@ from bot.domain.expecting import expect
 from bot.domain.people.codes import EMAIL_CODE_LIFETIME
 from bot.domain.people.people import Member
 from bot.facts.calls import list_call_group_ids
+from bot.facts.groups import list_groups_of
 from bot.home.cards import start
 from bot.people.stopped_mail import STOP_ALL_ARGUMENT, has_emails_to_stop
 from bot.phrases import Localizer
@@ -80,12 +82,27 @@ def _list_email_buttons(tx: Transaction, member: Member, l10n: Localizer) -> tup
 
 
 def _describe_reminders(tx: Transaction, member: Member, l10n: Localizer) -> Content:
-    """Describes the member's reminders. "muted" are the groups whose call reminders they have turned off."""
-    # A member who wants fewer messages gets no call reminders from any group.
-    group_ids = () if member.wants_fewer else list_call_group_ids(tx, member)
-    muted = (g for g in tx.groups.all() if g.id in group_ids and tx.calls.is_muted(g.id, member.id))
     return {
         "settings": l10n.fields(render_reminder_settings(member, tx.now, l10n)),
         "is_paused": member.snoozed_until is not None and member.snoozed_until > tx.now,
-        "muted": [(group.slug, group.name_in(l10n.language)) for group in muted],
+        "muted": [*_list_muted(tx, member, l10n)],
     }
+
+
+def _list_muted(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[tuple[str, Button]]:
+    """Yields each kind of message that the member has turned off, and the button that turns it on again."""
+    # A member who wants fewer messages gets no call reminders from any group.
+    call_group_ids = () if member.wants_fewer else list_call_group_ids(tx, member)
+    for group in tx.groups.all():
+        if group.id in call_group_ids and tx.calls.is_muted(group.id, member.id):
+            button = l10n.button("Turn on reminders", "call-reminders-on", group.slug)
+            yield l10n.words("Call reminders are off: {group}", group=group), button
+    own_groups = {group.id: group for group in list_groups_of(tx, member)}
+    for group in own_groups.values():
+        if member.id in tx.news_schedules.list_muted_member_ids(group.id):
+            button = l10n.button("Resume update requests", "unmute-news", group.slug)
+            yield l10n.words("Update requests are off: {group}", group=group), button
+    for poll in tx.poll_schedules.list_running():
+        if poll.group_id in own_groups and member.id in tx.poll_schedules.list_muted_member_ids(poll.id):
+            button = l10n.button("Resume messages", "unmute-poll", str(poll.id))
+            yield l10n.words("Messages about this poll are off: {question}", question=poll.question), button

@@ -93,5 +93,7 @@ def test_a_member_sees_which_reminders_are_stopped_and_resumes_them(site: Websit
     page = chloe.get("/me")
     assert "Call reminders are off: Training" in page.text
     chloe.press(page, "Turn on reminders")
+    chloe.says("mute-news training")
+    chloe.press(chloe.get("/me"), "Resume update requests")
 
     assert chloe.get("/me").text == before.text
