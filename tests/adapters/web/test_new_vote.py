@@ -177,7 +177,7 @@ def test_an_error_in_a_quick_poll_is_corrected_in_its_form(
     assert said in wrong.error_at(field)
     asked = member.press(member.fills(wrong, "question", **whole), "Post")
     _, second = asked.form("press").buttons[1]
-    assert second["aria-label"] == "Nairobi"
+    assert second["aria-label"] == "Choose Nairobi"
 
 
 def test_naming_what_is_to_be_endorsed_is_enough_for_its_rules(prepared_site: Website) -> None:
