@@ -226,7 +226,7 @@ def test_a_quoted_poll_takes_its_settings(team: Office, line: str, settings: tup
 @pytest.mark.parametrize(
     ("line", "question"),
     [
-        ('poll "Lunch?" "In" "Out" every Monday', "Lunch?"),
+        ('poll "Lunch?" "In" "Out" every second Monday', "Lunch?"),
         ('poll "Lunch?" "In" "Out" limit', "Lunch?"),
         ('poll "Lunch?" "In" "Out" --hidden', "Lunch?"),
         ('poll weekly "Lunch?" "In" "Out"', "Lunch?"),

@@ -197,6 +197,7 @@ def convert_poll(reader: ApiReader, poll: QuickPoll) -> schemas.Poll:
         responses=tally.people,
         several=poll.several,
         limit=poll.choice_limit,
+        places=poll.places,
         anonymous=poll.anonymous,
         additions=poll.allows_additions,
         opened_at=poll.opened_at,

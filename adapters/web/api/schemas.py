@@ -269,6 +269,7 @@ class Poll(Weighed):
     responses: int = Field(description="How many people have answered.")
     several: bool = Field(description="Whether a person can choose several options.")
     limit: int | None = Field(description="How many options a person can choose, if `several` has a limit.")
+    places: int | None = Field(description="How many people can choose each option, if that is limited.")
     anonymous: bool = Field(description="Whether members cannot see who chose what.")
     additions: bool = Field(description="Whether anybody can add an option.")
     opened_at: Instant

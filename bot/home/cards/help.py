@@ -59,11 +59,12 @@ def render_noun_help(ctx: Context, noun: str) -> Card:
     if unavailable_verbs:
         lines.append(ctx.muted("Not available right now: {verbs}", verbs=", ".join(unavailable_verbs)))
     if noun == "poll":
-        anonymous, several, limit = (l10n.name("poll setting", name) for name in POLL_SETTINGS)
+        anonymous, several, limit, places = (l10n.name("poll setting", name) for name in POLL_SETTINGS)
+        schedule = l10n.words("every {weekday}", weekday=l10n.vocabulary.weekdays[0])
         lines.append(
             ctx.muted(
                 "If you put the options in quotation marks, you can add these settings after them: {words}",
-                words=f"{anonymous}, {several}, {limit} 2",
+                words=f"{anonymous}, {several}, {limit} 2, {places} 3, {schedule} 9:00",
             )
         )
     if not ctx.is_allowed(Action.SEE):

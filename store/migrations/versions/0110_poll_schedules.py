@@ -41,5 +41,5 @@ def upgrade() -> None:
         sqlite_strict=True,
         sqlite_with_rowid=False,
     )
-    op.add_column("quick_polls", sa.Column("schedule_id", big))
+    op.add_column("quick_polls", sa.Column("schedule_id", big, nullable=True))
     op.create_index("ix_quick_polls_schedule_id", "quick_polls", ["schedule_id"])
