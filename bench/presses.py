@@ -30,6 +30,7 @@ from bench.seeding import (
 )
 from bench.sink import RECORDED, Sink
 from bot.domain.people.people import IdentityKey, Platform
+from bot.domain.votes.quick_polls import MAX_PLACES
 from bot.ports import Transaction
 from bot.requests import Args, Request, split_command
 from bot.service.dispatch import Dispatcher
@@ -60,6 +61,7 @@ BALLOT = Act("A ballot", (), "ballots", 2)
 ACTS = (
     BALLOT,
     Act("An answer to a poll", ("answer", "1", "2"), "quick_answers", 2),
+    Act("An answer to a poll with places", ("answer", "2", "2"), "quick_answers", 2),
     Act("“I am here” at a meeting", ("attend", "1", "online", "session", "1"), "marks", 2),
     Act("Joining a group", ("join", GROUP), "memberships", 10),
     Act("“I am here” in a call", ("in call", "1"), "call_presences", 2),
@@ -214,7 +216,7 @@ async def _measure_cpu(server: Server, requests: Sequence[bytes]) -> float:
 
 
 async def prepare_hall(url: str, folder: Path, people: int) -> OpenVote:
-    """Creates a community during a meeting, with a vote, a poll, a call and the next meeting."""
+    """Creates a community during a meeting, with a vote, two polls, a call and the next meeting."""
     seeded = await seed_slack(url, folder, people, 1)
 
     def plan(tx: Transaction) -> None:
@@ -226,7 +228,9 @@ async def prepare_hall(url: str, folder: Path, people: int) -> OpenVote:
     try:
         await store.run(plan)
         asker = IdentityKey(Platform.SLACK, TEAM, name_voter(0))
-        await say(build_core(store, folder / "keys"), f"poll {QUESTION} Yes, No, Maybe", HALL, asker)
+        core = build_core(store, folder / "keys")
+        await say(core, f"poll {QUESTION} Yes, No, Maybe", HALL, asker)
+        await say(core, f'poll "Who helps?" "Bar" "Door" places {MAX_PLACES}', HALL, asker)
     finally:
         await store.close()
     return seeded.votes[0]
