@@ -44,6 +44,7 @@ from adapters.slack.openers import FormOpeners
 from adapters.slack.pictures import drop_picture, has_picture, send_content
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, RenderTarget
+from bot.domain.keys import Key
 from bot.domain.refusal import command_hint
 from bot.phrases import Localizer, Localizers
 from bot.ports import Undelivered
@@ -147,6 +148,8 @@ class Replies:
     async def answer_press(self, press: Press, reply: Reply) -> None:
         """Shows the reply to a press: in a modal, in place of the pressed message, or next to it."""
         request = press.request
+        if _starts_recurring_poll(reply):
+            reply = await self.add_invite_hint(reply, request)
         is_in_view = bool(press.view_id)  # in a modal or on the Home tab, not in a message
         if is_in_view and not press.is_on_home_tab:
             await self._answer_in_same_modal(press, reply)
@@ -380,7 +383,8 @@ class Replies:
         Slack shows answers to slash commands everywhere, but later messages only in channels that we have
         joined. In a channel, the substitute is a private hint that says how to invite the bot.
         """
-        is_for_everybody = (reply.public or reply.posted) and not request.conversation.personal
+        needs_channel = reply.public or reply.posted or _starts_recurring_poll(reply)
+        is_for_everybody = needs_channel and not request.conversation.personal
         if not is_for_everybody or isinstance(reply.view, Form):
             return reply
         try:
@@ -441,3 +445,8 @@ def parse_response_url(url: str, api_origin: URL) -> URL | None:
     ):
         return parsed_url
     return parsed_url if parsed_url.absolute and parsed_url.origin() == api_origin else None
+
+
+def _starts_recurring_poll(reply: Reply) -> bool:
+    """Whether the reply confirms a poll that the bot will post in this conversation later."""
+    return reply.created.startswith(Key.POLL_SCHEDULE.of(""))

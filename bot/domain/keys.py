@@ -54,6 +54,8 @@ class Key(StrEnum):
     ORGANISATION = "organisation"
     OUTPUT = "output"
     POLL = "poll"
+    POLL_SCHEDULE = "poll-schedule"
+    """A recurring poll."""
     POSTED = "posted"
     """The message that shows an update to its author after posting."""
     REMARK = "remark"

@@ -13,6 +13,7 @@ from bot.groups.cards.joining import GroupJoined
 from bot.groups.lifecycle import activate_if_ready, plan_next_step
 from bot.groups.unrepresented import start_grace_periods
 from bot.ports import Transaction
+from bot.votes.poll_places import free_places
 
 
 def join_group(
@@ -78,6 +79,7 @@ def make_leads_representatives(tx: Transaction, group: Group) -> None:
 def leave_group(tx: Transaction, group: Group, member_id: int) -> tuple[Membership, ...]:
     """Ends all of a member's roles in the group, and returns the result of `settle_group`."""
     tx.memberships.leave(group.id, member_id)
+    free_places(tx, group.id, member_id)
     return settle_group(tx, group)
 
 

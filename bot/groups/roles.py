@@ -17,6 +17,7 @@ from bot.groups.cards.roles import GroupHandedOver, OrganisationUnrepresented
 from bot.groups.joining import join_group, require_confirmed, settle_group
 from bot.ports import Transaction
 from bot.privacy.access import record_access_changes
+from bot.votes.poll_places import free_places
 
 
 def plan_role_change(tx: Transaction, group: Group, person: Member, role: Role | None) -> RoleChange:
@@ -59,6 +60,7 @@ def _end_roles(tx: Transaction, group: Group, change: RoleChange, actor_id: int)
     member_id = change.person.id
     tx.memberships.leave(group.id, member_id, change.ended)
     if not change.after:
+        free_places(tx, group.id, member_id)
         tx.log.append("left", Key.GROUP.of(group.id), {"member": member_id}, actor_id)
         return
     for role in sorted(change.ended):

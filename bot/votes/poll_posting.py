@@ -63,7 +63,8 @@ def show_posted_poll(ctx: Context, poll: QuickPoll) -> Reply:
     key = Key.POLL.of(poll.id)
     if offer := render_group_offer(ctx.tx, poll, ctx.l10n):
         return Reply(ctx.l10n.card(ctx.l10n.words("Poll posted"), *offer), created=key)
-    return Reply(render_poll(ctx.tx, poll, ctx.l10n), posted=can_show_here(ctx, poll), created=key)
+    reader_id = None if ctx.in_chat else ctx.member.id  # a page shows only the reader's own buttons
+    return Reply(render_poll(ctx.tx, poll, ctx.l10n, reader_id), posted=can_show_here(ctx, poll), created=key)
 
 
 def schedule_poll_close(tx: Transaction, poll: QuickPoll) -> None:

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from bot.commands.access import MemberActor
+from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
 from bot.facts.groups import list_polled_ids
@@ -19,6 +20,12 @@ class PeopleElsewhere:
     count: int
 
     def render(self, l10n: Localizer) -> Text:
+        if self.group.kind is GroupKind.PLENARY:
+            return l10n.count_text(
+                "{count} member is not in this poll’s channel, and will not see it.",
+                "{count} members are not in this poll’s channel, and will not see it.",
+                self.count,
+            )
         return l10n.count_text(
             "{count} person in {group} is not in this poll’s channel, and will not see it.",
             "{count} people in {group} are not in this poll’s channel, and will not see it.",

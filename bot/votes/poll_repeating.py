@@ -16,6 +16,7 @@ from bot.commands.schedules import (
 from bot.domain.dates import find_dates
 from bot.domain.groups.groups import Group
 from bot.domain.instants import format_local_time, is_exact_time, parse_instant, to_local
+from bot.domain.keys import Key
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
@@ -41,7 +42,13 @@ REPEAT_PARAM = replace(
 )
 REPEAT_PARAMS = (
     REPEAT_PARAM,
-    replace(WEEKDAY_PARAM, label=gettext_noop("Day of each round"), is_rare=True, is_unlisted=True),
+    replace(
+        WEEKDAY_PARAM,
+        label=gettext_noop("Day of each round"),
+        hint=gettext_noop("“Every weekday” needs no day."),
+        is_rare=True,
+        is_unlisted=True,
+    ),
     replace(HOUR_PARAM, label=gettext_noop("Time of each round"), is_rare=True, is_unlisted=True),
 )
 
@@ -72,7 +79,7 @@ def read_schedule(
         group_id=group.id if group else None,
         question=question,
         options=checked_options,
-        settings=read_settings(ctx, options),
+        settings=read_settings(ctx, has_dates=False),
         timetable=timetable,
         zone=ctx.member.zone,
         duration=_read_duration(ctx, timetable.find_next(ctx.now, ctx.member.zone)),
@@ -144,7 +151,10 @@ def save_schedule(ctx: Context, schedule: PollSchedule) -> Reply:
     if schedule.id:
         ctx.tx.poll_schedules.change(schedule)
         return _show_schedule(ctx, schedule)
-    return _show_schedule(ctx, ctx.tx.poll_schedules.add(schedule))
+    added = ctx.tx.poll_schedules.add(schedule)
+    reply = _show_schedule(ctx, added)
+    # With `created`, the Slack adapter checks now that it can post here, and not only at the first round.
+    return reply if added.group_id else replace(reply, created=Key.POLL_SCHEDULE.of(added.id))
 
 
 def _is_same(stored: PollSchedule, new: PollSchedule) -> bool:

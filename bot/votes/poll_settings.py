@@ -1,13 +1,12 @@
 """The parameters with which an author says how a poll is answered, and the functions that read them."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.votes.quick_polls import MAX_PLACES, PollSettings
 from bot.views import Text
-from bot.votes.date_options import read_dates
 
 SEVERAL_PARAM = Param(
     "several", Takes.FLAG, "Allow multiple answers", optional=True, keyword="--several", is_rare=True
@@ -38,26 +37,21 @@ PLACES_PARAM = Param(
 POLL_SETTING_PARAMS = (SEVERAL_PARAM, LIMIT_PARAM, PLACES_PARAM, ANONYMOUS_PARAM, ADDITIONS_PARAM)
 
 
-def read_settings(ctx: Context, options: Sequence[str]) -> PollSettings:
+def read_settings(ctx: Context, *, has_dates: bool) -> PollSettings:
+    """Reads the settings. A limit decides whether a person may choose several options.
+
+    Without one they may if the request says so, or if the poll looks for a date. A poll with places does not:
+    its dates are shifts.
+    """
     limit = _read_limit(ctx)
+    places = read_places(ctx)
     return PollSettings(
-        several=_allows_several_answers(ctx, limit, options),
+        several=limit > 1 if limit else bool(ctx.text("several")) or (has_dates and not places),
         most_choices=limit if limit > 1 else None,
         anonymous=bool(ctx.text("anonymous")),
         allows_additions=bool(ctx.text("additions")),
-        places=read_places(ctx),
+        places=places,
     )
-
-
-def _allows_several_answers(ctx: Context, limit: int, options: Sequence[str]) -> bool:
-    """Whether a person may choose several options.
-
-    If the request has a `limit`, that decides. Otherwise they may if it has `--several`, or if the options
-    are dates.
-    """
-    if limit:
-        return limit > 1
-    return bool(ctx.text("several")) or bool(read_dates(ctx, options))
 
 
 @blame_parameter("limit")
@@ -91,16 +85,15 @@ def render_settings(ctx: Context, settings: PollSettings, option_count: int) -> 
         yield ctx.muted("Allow anyone to add options")
 
 
-def build_settings_values(ctx: Context, settings: PollSettings, options: Sequence[str]) -> dict[str, str]:
+def build_settings_values(settings: PollSettings) -> dict[str, str]:
     """Returns the values of a form from which `read_settings` reads these settings again."""
     flags = {
         SEVERAL_PARAM: settings.several,
         ANONYMOUS_PARAM: settings.anonymous,
         ADDITIONS_PARAM: settings.allows_additions,
     }
-    is_one_date = not settings.several and bool(read_dates(ctx, options))
     return {
         **{param.name: param.keyword for param, is_set in flags.items() if is_set},
-        LIMIT_PARAM.name: "1" if is_one_date else str(settings.most_choices or ""),
+        LIMIT_PARAM.name: str(settings.most_choices or ""),
         PLACES_PARAM.name: str(settings.places or ""),
     }

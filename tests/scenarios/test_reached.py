@@ -104,6 +104,15 @@ def test_a_deleted_message_of_an_open_vote_is_posted_again_once(stage: Town) -> 
     until(lambda: standing() not in ([], [first]))
 
 
+def test_whoever_repeats_a_poll_in_a_channel_is_told_to_invite_the_bot(stage: Town) -> None:
+    clerk, room = stage.secretary, "C0ROOM004"
+    stage.slack.add_channel(TEAM, room, "room four", [clerk.user], bot=False)
+
+    assert "Repeat this poll" in clerk.says('poll "In the office?" every Monday 9:00', channel=room)
+
+    assert "/invite @Plenary" in clerk.presses("Start")
+
+
 def test_whoever_has_a_channel_follow_a_group_is_told_to_invite_the_bot(stage: Town) -> None:
     clerk, room = stage.secretary, "C0ROOM003"
     stage.slack.add_channel(TEAM, room, "room three", [clerk.user], bot=False)

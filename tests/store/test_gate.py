@@ -48,6 +48,7 @@ SEES_EVERYTHING = {
     "bot/service/scheduling/erasure.py",
     "bot/service/scheduling/jobs.py",
     "bot/votes/merged_voters.py",
+    "bot/votes/poll_places.py",
     "store/community_loading.py",
     "store/groups.py",
     "store/log.py",

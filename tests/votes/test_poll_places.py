@@ -108,3 +108,21 @@ def test_the_word_places_in_a_question_is_no_setting(club: ChatClub) -> None:
     assert club.chats("Jo", "poll Which places do we visit? Rome, Lima", "C1").title.startswith(
         "Which places"
     )
+
+
+@pytest.mark.parametrize(("name", "line"), [("Kim", "leave woodwork"), ("Sam", "end role woodwork Kim")])
+def test_somebody_who_leaves_the_group_frees_their_place(club: ChatClub, name: str, line: str) -> None:
+    club.does("Jo", 'poll woodwork "Who drives?" "Van" "Car" --places 1')
+    club.chats("Kim", "answer 2 1")
+
+    club.does(name, line)
+
+    assert "You chose Van." in read_view(club.chats("Lee", "answer 2 1"))
+
+
+def test_shifts_take_one_answer_unless_the_author_allows_several(club: ChatClub) -> None:
+    club.chats("Jo", 'poll "Who rows?" "Saturday 10:00" "Saturday 14:00" places 2', "C1")
+    for option in (1, 2):
+        club.chats("Kim", f"answer 2 {option}", "C1")
+
+    assert [*club.do(lambda tx: tx.quick_polls.answers(2)).values()] == [(2,)]

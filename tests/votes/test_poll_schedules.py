@@ -212,7 +212,7 @@ def test_stop_asking_me_also_holds_for_reminders_until_it_is_undone(club: ChatCl
 
 
 def test_the_author_changes_it_and_keeps_the_rest(club: ChatClub) -> None:
-    start(club, "Jo", f"{ROTA} limit 1 anonymous closes Friday 17:00")
+    start(club, "Jo", f"{ROTA} multiple anonymous closes Friday 17:00")
     (before,) = read_schedules(club)
 
     form = as_form(club.presses("Jo", club.chats("Jo", "polls"), "Change"))
@@ -268,6 +268,8 @@ def test_deleting_a_round_says_that_the_poll_repeats(club: ChatClub) -> None:
         (f"{OFFICE} daily", "Yes|No|working-days"),
         (f"{OFFICE} every 3 weeks", "Yes|No|every 3 weeks"),
         (f"{OFFICE} every Monday until June", "Yes|No|1-week|0"),
+        ("poll every Friday at 5pm Who rows? Ana, Ben", "Ana|Ben|1-week|4|at 5pm"),
+        ("poll woodwork weekly Who rows? Ana, Ben", "Ana|Ben|1-week"),
         ("poll Who rows? Ana, Ben every friday 18:00", "Ana|Ben|1-week|4|18:00"),
     ],
 )
@@ -285,6 +287,7 @@ def test_a_doubtful_schedule_opens_the_form(club: ChatClub, line: str, values: s
         "poll When? Mondays or Friday",
         "poll When? Friday, every Monday",
         "poll Shall we meet every Monday?",
+        "poll weekly meeting on Fridays?",
         'poll Do we meet every Monday? "Yes" "No"',
         'poll "When?" "every Monday" "every Friday"',
     ],
@@ -313,3 +316,9 @@ def test_the_form_refuses_at_the_input_that_is_wrong(
     reply = club.submits("Jo", form, group="woodwork", question="Who?", **touched)
 
     assert (reply.refused, reply.about) == (True, about)
+
+
+def test_stop_asking_me_can_still_be_typed_for_update_requests(club: ChatClub) -> None:
+    view = club.chats_form("Kim", "Stop asking me")
+
+    assert view.title == "Stop asking me"

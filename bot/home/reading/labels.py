@@ -66,10 +66,9 @@ def read_button_label(line: Line) -> ParseResult | None:
 def _read_allowed_labels(line: Line, allowed_labels: Sequence[ButtonLabel]) -> ParseResult | None:
     """Chooses among the labels, or explains why none can be used now. Returns None for a sentence."""
     ctx = line.ctx
-    asks_about_listed_command = line.is_question and not all(
-        ctx.commands[label.command].hidden for label in allowed_labels
-    )
-    if len(allowed_labels) > 1 and (line.has_word_class("personal") or asks_about_listed_command):
+    has_listed_command = not all(ctx.commands[label.command].hidden for label in allowed_labels)
+    may_be_sentence = line.has_word_class("personal") or line.is_question
+    if len(allowed_labels) > 1 and has_listed_command and may_be_sentence:
         return None  # “I can’t come” is a sentence, and the guesses know which event is next
     usable_labels = [label for label in allowed_labels if not _find_unfillable_param(ctx, label)]
     if usable_labels:

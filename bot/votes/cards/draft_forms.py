@@ -121,9 +121,12 @@ def list_repeat_options(l10n: Localizer) -> LabelledValues:
 
 def _build_repeat_inputs(values: Mapping[str, str], l10n: Localizer) -> Sequence[Input]:
     hint = l10n.words("Each round stays open until the next one, unless you say when the first one closes.")
+    day_hint = l10n.words("“Every weekday” needs no day.")
     return (
         _build_choice("repeat", l10n.words("Repeat"), list_repeat_options(l10n), values, hint),
-        _build_choice("weekday", l10n.words("Day of each round"), list_weekday_options(l10n), values),
+        _build_choice(
+            "weekday", l10n.words("Day of each round"), list_weekday_options(l10n), values, day_hint
+        ),
         Line("hour", l10n.words("Time of each round"), values.get("hour", ""), optional=True),
     )
 

@@ -80,7 +80,10 @@ def _render_open(
         buttons = (l10n.button("Add an option", "addoption", str(poll.id), form=True), *buttons)
     yield views.Actions(buttons)
     if reader and own_answer:
-        yield from render_chosen_options(poll, own_answer, reader, l10n)
+        sentence, deselect_buttons = render_chosen_options(poll, own_answer, reader, l10n)
+        yield sentence
+        if poll.several:  # otherwise *Withdraw my answer* does the same
+            yield deselect_buttons
     if reminder := build_remind_buttons(tx, poll, reader, l10n):
         yield views.Actions(reminder)
     if reader and reader.id == poll.asker_id:

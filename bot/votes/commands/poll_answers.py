@@ -29,7 +29,7 @@ from bot.votes.commands.poll_lookup import (
 )
 from bot.votes.commands.quick_polls import check_may_poll_group, get_conversation_id, list_just_started_polls
 from bot.votes.poll_downloads import build_download_buttons
-from bot.votes.poll_posting import can_show_here, post_poll
+from bot.votes.poll_posting import can_show_here, post_poll, show_posted_poll
 
 router = Router()
 OPTION_PARAM = Param("option", Takes.NUMBER, "Option")
@@ -256,8 +256,7 @@ def repoll(ctx: Context) -> Reply:
             and earlier.conversation_id == conversation_id
             and earlier.is_duplicate_of(original)
         ):
-            # `posted` tells the adapter that the conversation gets the poll through the outbox.
-            return Reply(render_poll(ctx.tx, earlier, ctx.l10n), posted=True)
+            return show_posted_poll(ctx, earlier)
     duration = min(original.closes_at - original.opened_at, MAX_POLL_DURATION)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,

@@ -89,7 +89,7 @@ def _build_values(ctx: Context, schedule: PollSchedule) -> dict[str, str]:
         "options": "\n".join(schedule.options),
         "closes": format_local_time(closes_at, schedule.zone) if schedule.duration else "",
         **build_timetable_values(schedule.timetable),
-        **build_settings_values(ctx, schedule.settings, schedule.options),
+        **build_settings_values(schedule.settings),
     }
 
 

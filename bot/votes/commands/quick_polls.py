@@ -33,7 +33,7 @@ from bot.domain.votes.quick_polls import (
 from bot.requests import Args, Reply
 from bot.views import Button, Form
 from bot.votes.cards.draft_forms import build_poll_form
-from bot.votes.date_options import convert_to_iso_times, list_start_times
+from bot.votes.date_options import convert_to_iso_times, list_start_times, read_dates
 from bot.votes.new_votes import list_pollable_groups, list_vote_offers
 from bot.votes.options import build_options
 from bot.votes.poll_posting import post_poll, render_conversation_only_note, show_posted_poll
@@ -67,7 +67,7 @@ def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group
         checked_options = check_options(dates or options)
     conversation_id = get_conversation_id(ctx)
     group_id = group.id if group else None
-    settings = read_settings(ctx, options)
+    settings = read_settings(ctx, has_dates=bool(read_dates(ctx, options)))
     closes_at = read_poll_deadline(ctx, options)
 
     for earlier in list_just_started_polls(ctx):

@@ -3,6 +3,7 @@
 The same words can be a part of the question (“Shall we meet every Monday?”) or an option (“Daily, weekly”).
 """
 
+from bot.commands.command import Takes
 from bot.commands.rhythms import find_rhythm_phrases, list_free_from
 from bot.commands.schedules import FREQUENCY_PARAM, WEEKDAY_PARAM, convert_typed_schedule, has_clear_days
 from bot.domain.schedules import split_schedule
@@ -18,7 +19,7 @@ def extract_schedule(args: Args, line: Line) -> tuple[dict[str, str], Args]:
 
     One value is "" if the days are unclear, so that the form opens. Without a schedule there are no values.
     """
-    free = _list_free_indexes(args)
+    free = _list_free_indexes(args) | _list_opening_indexes(args, line)
     phrases = find_rhythm_phrases(args, free, line.vocabulary)
     if len(phrases) != 1 or _is_option(args, phrases[0], line):
         return {}, args
@@ -44,9 +45,24 @@ def _list_free_indexes(args: Args) -> set[int]:
     return {*unquoted} if has_quotes else set()
 
 
+def _list_opening_indexes(args: Args, line: Line) -> set[int]:
+    """Returns the indexes of a schedule in lower case before an unquoted question: “weekly Who comes?”."""
+    start = line.fitter.names[Takes.GROUP].count_name_words(args.tokens)
+    text = " ".join(args.tokens[start:])
+    if not text[:1].islower() or any(map(args.is_quoted, range(len(args.tokens)))):
+        return set()
+    typed = split_schedule(text, line.vocabulary)
+    if typed is None or not typed.question.lstrip("¿")[:1].isupper():
+        return set()
+    return {*range(start, len(args.tokens) - len(typed.question.split()))}
+
+
 def _is_option(args: Args, phrase: range, line: Line) -> bool:
     """Whether the rhythm looks like an item in a list of options without quotation marks."""
-    if phrase.start == 0 or args.is_quoted(phrase.start - 1):
+    follows_question = any(
+        "?" in word or args.is_quoted(n) for n, word in enumerate(args.tokens[: phrase.start])
+    )
+    if not follows_question or args.is_quoted(phrase.start - 1):
         return False
     before = args.tokens[phrase.start - 1]
     neighbours = map(fold_text, (before, *args.tokens[phrase.stop : phrase.stop + 1]))
