@@ -201,6 +201,7 @@ def test_a_report_is_for_all_members_but_its_replies_are_not(private: Timely) ->
     assert "All is well" in report
     assert SECRET not in report
     assert "reply update" not in report
+    assert "Read updates" not in private.says("eva", "history 2")
     assert "Karl" not in private.says("eva", "replies 2")
     assert "Training is a private group" in private.says("eva", "reply update 2 Who?")
     assert "Except for Karl" in private.says("ana", "replies 2")
