@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, case, cast, delete, exists, func, select, update
+from sqlalchemy import ColumnElement, case, cast, delete, exists, func, select, update
 
 from bot.domain.files import FileProblem, FileState, StoredFile
 from bot.domain.keys import Key
@@ -205,13 +205,6 @@ def select_subject_id(kind: Key) -> ColumnElement[int]:
     prefix = kind.of("")
     number = func.substr(attachments.c.subject, len(prefix) + 1)
     return case((attachments.c.subject.startswith(prefix), cast(number, Id)))
-
-
-def select_replies_with_pins() -> Select[int]:
-    """Selects the ids of the replies that have a stored file which is pinned."""
-    reply_id = select_subject_id(Key.REMARK)
-    is_pinned = attachments.c.pinned_at.is_not(None), files.c.state == FileState.KEPT
-    return select(reply_id).select_from(attachments.join(files)).where(reply_id.is_not(None), *is_pinned)
 
 
 def read_file(row: Any) -> StoredFile:  # noqa: ANN401 - a row

@@ -11,13 +11,16 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, Table, delete, exists, func, select, tuple_
 
 from bot.domain.expecting import expect
+from bot.domain.files import FileState
+from bot.domain.keys import Key
 from bot.domain.meetings.search import PieceKind
 from bot.domain.people.retention import PersonalDataKind, RetentionPeriods
 from bot.domain.tools.tokens import POSTING_WINDOW
 from bot.domain.votes.remarks import FILES_ONLY_TEXT
-from store.files import select_replies_with_pins
+from store.files import select_subject_id
 from store.requests import ANSWER_RETENTION
 from store.schema.archive import archive
+from store.schema.files import attachments, files
 from store.schema.groups import absences, call_absences, report_drafts, update_drafts, update_versions
 from store.schema.inventory import INVENTORY
 from store.schema.meetings import minute_versions
@@ -30,6 +33,14 @@ from store.slots import IS_ANSWER
 from store.statements.member_conditions import has_office, has_seat
 from store.statements.sql import Sql
 from store.statements.subject import Subject
+
+_REPLY_ID = select_subject_id(Key.REMARK)
+_REPLIES_WITH_PINS = (
+    select(_REPLY_ID)
+    .select_from(attachments.join(files))
+    .where(_REPLY_ID.is_not(None), attachments.c.pinned_at.is_not(None), files.c.state == FileState.KEPT)
+)
+"""The ids of the replies that have a stored file which is pinned."""
 
 
 class Retention(Subject):
@@ -77,7 +88,7 @@ class Retention(Subject):
         Their rows stay, because a reply decides who may read its files.
         """
         has_words = remarks.c.text.not_in(("", FILES_ONLY_TEXT))
-        is_due = remarks.c.id.in_(select_replies_with_pins()), remarks.c.at < before, has_words
+        is_due = remarks.c.id.in_(_REPLIES_WITH_PINS), remarks.c.at < before, has_words
         for reply_id in self._sql.execute(select(remarks.c.id).where(*is_due)).scalars().all():
             self._sql.update(remarks, reply_id, text=FILES_ONLY_TEXT)
 
@@ -114,7 +125,7 @@ def _list_expiry_conditions(
     yield clicks, clicks.c.vote_id.in_(select(votes.c.id).where(votes.c.closed_at < message_cutoff))
     reply_cutoff = cutoffs[expect(INVENTORY[remarks.name].data_kind)]
     yield archive, (archive.c.kind == PieceKind.REPLY.value) & (archive.c.at < reply_cutoff)
-    yield remarks, (remarks.c.at < reply_cutoff) & remarks.c.id.not_in(select_replies_with_pins())
+    yield remarks, (remarks.c.at < reply_cutoff) & remarks.c.id.not_in(_REPLIES_WITH_PINS)
     # Each of these tables has the retention period of its own kind of data.
     for time_column in (
         update_versions.c.at,

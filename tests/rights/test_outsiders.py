@@ -33,9 +33,9 @@ FOR_ANYBODY = {
     "account-ended", "accounts-apart", "admitted", "calendar-invitation", "enquiry-reply", "left",
     "account-change", "account-change-ended", "accounts-joined", "profile-changed", "mail-profile-changed",
     "mail-code", "mail-invitation", "mail-sign-in", "mail-welcome", "office",
-    "refused-claim", "reply-unconfirmed", "rewritten", "to-be-forgotten",
+    "poll-schedule-stopped", "refused-claim", "reply-unconfirmed", "rewritten", "to-be-forgotten",
 }  # fmt: skip
-"""Messages about the reader's own account, cancellations for their calendar, and edits of other messages."""
+"""Messages about the reader's own account or poll, cancellations for their calendar, and edits of others."""
 
 
 def find_secrets(shown: object, reader: str) -> list[str]:

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.adapters.web.rig import Browser
-from tests.adapters.web.test_spreadsheets import read_rows
 from tests.rigs.finding import find_in
+from tests.rigs.spreadsheets import read_rows
 from tests.rigs.waiting import until
 from tests.scenarios.slack_person import SlackPerson, labels
 from tests.scenarios.teams_person import TeamsPerson

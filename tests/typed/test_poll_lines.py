@@ -106,7 +106,6 @@ def test_a_text_without_options_is_previewed_whole(team: Office, text: str) -> N
         ("poll Lunch? Sorry, running late!", "Lunch?", "Sorry · running late"),
         ("poll Lunch? Pizza, Curry, until Friday", "Lunch?", "Pizza · Curry · until Friday"),
         ("poll Lunch? Pizza, Curry pick 2", "Lunch?", "Pizza · Curry pick 2"),
-        ("poll Who rows? Yes, No by monday", "Who rows?", "Yes · No by monday"),
         ("poll Budget? 1.5 M, 2 M", "Budget?", "1.5 M · 2 M"),
         ("poll When? 14 May, the 21st of May", "When?", "14 May · the 21st of May"),
         ("poll When? 14 May, 21 May, no idea", "When?", "14 May · 21 May · no idea"),

@@ -64,7 +64,7 @@ class PollScheduleStopped(Notification):
         """Leaves out the question if it belongs to a private group that the author has left."""
         l10n = ctx.l10n
         schedule = ctx.tx.poll_schedules.get(self.schedule_id)
-        if schedule and schedule.stopped_at is None:
+        if schedule and (schedule.stopped_at is None or schedule.asker_id != ctx.reader.id):
             return None
         question = l10n.paragraph(Strong(schedule.question)) if schedule else None
         can_restart = schedule is not None and self.cause == StopCause.NO_ANSWERS
@@ -76,10 +76,10 @@ class PollScheduleStopped(Notification):
         return ctx.l10n.card(ctx.l10n.words("Your recurring poll is running again"))
 
     def _render_cause(self, l10n: Localizer) -> Text:
-        match StopCause(self.cause):
+        match self.cause:
             case StopCause.NO_ANSWERS:
                 return l10n.text("Nobody answered its last {count} rounds.", count=MAX_UNANSWERED_ROUNDS)
-            case StopCause.NO_RIGHT:
-                return l10n.text("You no longer have the right to post it.")
             case StopCause.SECRETARY:
                 return l10n.text("The secretariat has stopped it.")
+            case _:
+                return l10n.text("You no longer have the right to post it.")

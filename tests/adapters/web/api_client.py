@@ -43,3 +43,24 @@ def read_api_example(heading: str) -> Any:
     """The first JSON example under this heading of docs/api.md."""
     section = (ROOT / "docs" / "api.md").read_text("utf-8").partition(f"## {heading}\n")[2]
     return json.loads(re.findall(r"```json\n(.*?)```", section, re.DOTALL)[0])
+
+
+def get(site: Website, path: str, sees: str = "members", **headers: str) -> Page:
+    given = {"accept": "*/*", "authorization": f"Bearer secret-{sees}", **headers}
+    return Browser(site.url).get(f"/api/v1/{path}", **given)
+
+
+def data(page: Page) -> Any:
+    assert page.status == 200, page.html
+    return json.loads(page.body)
+
+
+def every(site: Website, name: str, sees: str = "members", limit: int = 2) -> list[Any]:
+    """All items of a list, from all its parts."""
+    found, path = [], f"{name}?limit={limit}"
+    while path:
+        part = data(get(site, path, sees))
+        assert len(part["items"]) <= limit
+        found += part["items"]
+        path = (part["next"] or "").rpartition("/api/v1/")[2]
+    return found

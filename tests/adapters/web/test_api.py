@@ -4,7 +4,6 @@ import json
 import re
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -17,8 +16,8 @@ from bot.domain.votes.votes import Result
 from bot.meetings.decisions import add_decision
 from bot.ports import Transaction
 from bot.sending.buckets import Rate
-from tests.adapters.web.api_client import read_api_example
-from tests.adapters.web.rig import NAMES, SECRETARY, Browser, Page, Website, website
+from tests.adapters.web.api_client import data, every, get, read_api_example
+from tests.adapters.web.rig import NAMES, SECRETARY, Browser, Website, website
 from tests.adapters.web.uploading import store_file
 from tests.rigs.digest import digest
 from tests.rigs.sample_files import make_pdf
@@ -36,27 +35,6 @@ def prepare_site(tx: Transaction) -> None:
         tx.tokens.add(sees.value, sees, f"secret-{sees}", clerk.id, tx.now + timedelta(days=9))
     tx.tokens.add("over", TokenScope.MEMBERS, "secret-over", clerk.id, tx.now)
     tx.decisions.add(tx.meetings.all()[0].id, EntryKind.DECISION, "We meet in Geneva.", clerk.id)
-
-
-def get(site: Website, path: str, sees: str = "members", **headers: str) -> Page:
-    given = {"accept": "*/*", "authorization": f"Bearer secret-{sees}", **headers}
-    return Browser(site.url).get(f"/api/v1/{path}", **given)
-
-
-def data(page: Page) -> Any:
-    assert page.status == 200, page.html
-    return json.loads(page.body)
-
-
-def every(site: Website, name: str, sees: str = "members", limit: int = 2) -> list[Any]:
-    """All items of a list, from all its parts."""
-    found, path = [], f"{name}?limit={limit}"
-    while path:
-        part = data(get(site, path, sees))
-        assert len(part["items"]) <= limit
-        found += part["items"]
-        path = (part["next"] or "").rpartition("/api/v1/")[2]
-    return found
 
 
 def test_only_members_read_updates_and_reports(api_site: Website) -> None:

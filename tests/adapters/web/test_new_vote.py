@@ -130,10 +130,11 @@ def test_a_member_asks_a_group_after_a_preview_and_everybody_answers_once(prepar
     assert re.search("(person|people) will be notified", preview.text)
     asked = asker.press(preview, "Post")
     assert "Which day?" in asked.text
+    assert "Withdraw my answer" not in asked.text
 
     assert "Remind non-responders" in asker.get("/chat").text
 
-    for day in ("Mon", "Fri", "Fri"):
+    for day in ("Mon", "Fri"):
         lead.press(lead.get("/chat"), day)
     answered = asker.press(asker.get("/chat"), "Mon")
     assert "You chose Mon" in answered.text
@@ -157,7 +158,8 @@ def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(prepared_site: Websi
     answered = asker.press(asked, "Ibis")
     answered = asker.press(answered, "Novotel")
 
-    assert "Ibis 1 Choose Novotel 1 Choose" in answered.text
+    assert "Ibis 1 · Your answer Novotel 1 · Your answer" in answered.text
+    assert "Deselect Ibis" in answered.text
     assert "See who answered" not in answered.text
     asker.press(asker.get("/chat"), "Close poll")
 

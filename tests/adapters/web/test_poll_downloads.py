@@ -3,20 +3,19 @@
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from io import BytesIO
-from typing import Any
 from zipfile import ZipFile
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
 from bot.domain.tools.tokens import TokenScope
-from bot.domain.votes.quick_polls import remove_options
+from bot.domain.votes.quick_polls import PollSettings, remove_options
 from bot.ports import Transaction
 from bot.requests import ConversationKey
+from tests.adapters.web.api_client import data, every, get
 from tests.adapters.web.rig import NAMES, SECRETARY, Browser, Website
-from tests.adapters.web.test_api import data, every, get
-from tests.adapters.web.test_spreadsheets import read_rows
 from tests.rigs.office import find_group
 from tests.rigs.schema import wrong
+from tests.rigs.spreadsheets import read_rows
 
 ANA, OMAR = "Ana Reyes", "Omar Haddad"
 CHANNEL = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
@@ -34,7 +33,9 @@ def add_poll(
     options: Sequence[str] = ("Pizza", "Curry", "=1+1"),
     answers: Mapping[str, tuple[int, ...]] = ANSWERS,
     group: str = "training",
-    **settings: Any,
+    *,
+    anonymous: bool = False,
+    dates: bool = False,
 ) -> int:
     """Stores a poll by Ana, and returns its number. Without a group, it asks a channel."""
 
@@ -46,9 +47,9 @@ def add_poll(
             options,
             tx.now + timedelta(days=1),
             conversation_id=expect(tx.conversations.get(CHANNEL)).id,
-            several=True,
+            settings=PollSettings(several=True, anonymous=anonymous),
             group_id=find_group(tx, group).id if group else None,
-            **settings,
+            dates=dates,
         )
         for name, chosen in answers.items():
             tx.quick_polls.set_answer(poll.id, tx.people.find_by_name(name)[0].id, chosen)

@@ -1,14 +1,12 @@
 """Secretaries download the members and a meeting's participants as spreadsheets."""
 
-import csv
 import re
-from io import BytesIO, StringIO
+from io import BytesIO
 from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
 
-from adapters.formats.spreadsheets import read_spreadsheet
 from adapters.formats.spreadsheets.writer import write_xlsx
 from adapters.web.pages.spreadsheets import write_members
 from tests.adapters.web.desk_uploads import uploads
@@ -16,13 +14,9 @@ from tests.adapters.web.rig import NUMBER, PAGE, Browser, Website, begins
 from tests.meetings.planning import HOUR
 from tests.rigs.club import Club
 from tests.rigs.office import WORDS
+from tests.rigs.spreadsheets import read_rows
 
 PARTICIPANTS = f"{PAGE}/participants.xlsx"
-
-
-def read_rows(content: bytes) -> list[dict[str, str]]:
-    text, _ = read_spreadsheet(content)
-    return list(csv.DictReader(StringIO(text)))
 
 
 @pytest.mark.parametrize(
