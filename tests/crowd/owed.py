@@ -123,10 +123,12 @@ class _Preparation:
             else:
                 earliest = self._find_beginning()
                 moments = tuple(list_moments(due, rule.before, earliest, has_notice=rule.is_notice))
+            has_notice = rule.is_notice
             if kind == SIGN_UP and (notice_at := find_notice_time(self.meeting)):
                 # The meeting's notice replaces the invitation.
                 earliest = max(earliest, max(notice_at, *moments[:1], LONG_AGO) + DAY)
                 moments = tuple(at for at in moments if at >= earliest)
+                has_notice = False
                 if not moments:
                     continue
             latest = min(start, moments[-1] + 6 * DAY) if kind == NEWS else start
@@ -142,7 +144,7 @@ class _Preparation:
                     earliest,
                     latest,
                     start,
-                    rule.is_notice,
+                    has_notice,
                 )
 
     def _takes_reports(self) -> bool:
