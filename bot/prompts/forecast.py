@@ -19,12 +19,12 @@ from itertools import islice
 
 from bot.domain.people.people import Member
 from bot.domain.prompts import prompts as rules
+from bot.domain.prompts.prompts import MERGE_WINDOW
 from bot.meetings.sign_up_reminders import SignUpReminder
 from bot.notifications.audience import Recipient, find_return_from_absence
 from bot.notifications.reminder import ReminderHistory
 from bot.ports import Transaction
 from bot.prompts.planning import (
-    MERGE_WINDOW,
     Schedule,
     add_time_after_pause,
     build_reminder_prompt,

@@ -58,6 +58,8 @@ AFTER_PAUSE_NAME = "after a pause"
 """The name of the send time at which a reader is asked again because their pause has ended."""
 LAST_REPORT_NOTICE = timedelta(days=2)
 """A rule for groups' reports gets a reminder this long before the deadline, unless it has a later one."""
+MERGE_WINDOW = timedelta(hours=1)
+"""A reader's reminders that are due within this time are sent as one message. A plan looks this far ahead."""
 REMINDER_MERGE_WINDOW = timedelta(days=3)
 """A reminder that was sent off schedule replaces those that are planned within this time after it."""
 HELD_REMINDER_WINDOW = timedelta(days=5)
