@@ -75,7 +75,7 @@ def _restore_into_sqlite(
         _require_empty_or_replace(str(path), path.exists(), replace)
         _delete_database_files(temp_file)
         os.close(os.open(temp_file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600))
-        with closing(sqlite3.connect(f"file:{file}?mode=ro", uri=True)) as source:
+        with closing(sqlite3.connect(f"{file.absolute().as_uri()}?mode=ro", uri=True)) as source:
             copy_pages(source, temp_file, progress)
         # This compares the summaries: the time of the backup, its schema's revision and its row counts.
         if verify_backup(temp_file) != backup:
