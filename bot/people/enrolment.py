@@ -18,6 +18,7 @@ from bot.domain.people.people import Member
 from bot.groups.voting_rights import merge_voting_rights
 from bot.people.claims import end_claim, finish_confirmation
 from bot.ports import Transaction
+from bot.votes.poll_places import free_places
 
 
 def enrol(tx: Transaction, member: Member) -> Member:
@@ -128,6 +129,8 @@ def _convert_groups_to_join_requests(tx: Transaction, member: Member) -> None:
     memberships = tx.memberships.of_member(member.id)
     offices_last = sorted(memberships, key=lambda membership: membership.role in OFFICE_ROLES)
     for membership in offices_last:
-        if not tx.groups.get(membership.group_id).is_private:
-            tx.join_wishes.add(member.id, membership.group_id, membership.role)
         tx.memberships.leave(membership.group_id, member.id)
+        if tx.groups.get(membership.group_id).is_private:  # Nobody can ask to join a private group.
+            free_places(tx, membership.group_id, member.id)
+        else:
+            tx.join_wishes.add(member.id, membership.group_id, membership.role)

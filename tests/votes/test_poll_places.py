@@ -5,11 +5,14 @@ from pathlib import Path
 
 import pytest
 
+from adapters.formats.community import read_community
 from bot.domain.votes.quick_polls import Answers
+from bot.people.founding import load_community
 from bot.views import Button
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
-from tests.rigs.office import as_form
+from tests.rigs.club import CLUB
+from tests.rigs.office import as_form, find_group
 
 
 @pytest.fixture
@@ -118,6 +121,20 @@ def test_somebody_who_leaves_the_group_frees_their_place(club: ChatClub, name: s
     club.does(name, line)
 
     assert "You chose Van." in read_view(club.chats("Lee", "answer 2 1"))
+
+
+@pytest.mark.parametrize(("is_private", "answers"), [(True, []), (False, [(1,)])])
+def test_after_a_switch_to_organisations_only_those_who_will_rejoin_keep_their_place(
+    club: ChatClub, *, is_private: bool, answers: list[tuple[int, ...]]
+) -> None:
+    club.does("Jo", 'poll woodwork "Who drives?" "Van" "Car" --places 1')
+    club.chats("Kim", "answer 2 1")
+    club.do(lambda tx: tx.groups.set_private(find_group(tx, "woodwork").id, is_private=is_private))
+    source = Path(CLUB).read_text("utf-8").replace("members: people", "members: organisations")
+
+    club.do(lambda tx: load_community(tx, read_community(source, "file"), source))
+
+    assert [*club.do(lambda tx: tx.quick_polls.answers(2)).values()] == answers
 
 
 def test_shifts_take_one_answer_unless_the_author_allows_several(club: ChatClub) -> None:
