@@ -99,9 +99,10 @@ def _read_duration(ctx: Context, first_round: datetime) -> timedelta | None:
     if not text:
         return None
     zone = ctx.member.zone
-    if ":" in text and not is_exact_time(typed := ctx.raw_values["closes"]):
+    has_time_of_day = ":" in text  # Otherwise it is a duration, such as “2h”.
+    if has_time_of_day and not is_exact_time(typed := ctx.raw_values["closes"]):
         text = next(iter(find_dates(typed, first_round, zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)), text)
-    is_date = "-" in text
+    is_date = "-" in text  # Dates are in ISO 8601 by now.
     closes_at = parse_instant(text, BEGINNING_OF_TIME if is_date else first_round, zone)
     if not MIN_POLL_DURATION <= closes_at - first_round <= MAX_POLL_DURATION:
         raise Refusal(
@@ -109,7 +110,7 @@ def _read_duration(ctx: Context, first_round: datetime) -> timedelta | None:
             days=MAX_POLL_DURATION.days,
             remedy=phrase("The first round starts {at}. Choose when that round closes.", at=first_round),
         )
-    if is_date:
+    if is_date:  # The Start button must save the deadline that the preview showed.
         ctx.pinned_values["closes"] = format_local_time(closes_at, zone)
     local_start, local_end = (to_local(at, zone).replace(tzinfo=None) for at in (first_round, closes_at))
     return max(local_end - local_start, MIN_POLL_DURATION)

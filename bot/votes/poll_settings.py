@@ -45,8 +45,10 @@ def read_settings(ctx: Context, *, has_dates: bool) -> PollSettings:
     """
     limit = _read_limit(ctx)
     places = read_places(ctx)
+    is_meeting_poll = has_dates and not places  # With places, the dates are shifts to sign up for.
+    allows_several = bool(ctx.text("several")) or is_meeting_poll
     return PollSettings(
-        several=limit > 1 if limit else bool(ctx.text("several")) or (has_dates and not places),
+        several=limit > 1 if limit else allows_several,
         most_choices=limit if limit > 1 else None,
         anonymous=bool(ctx.text("anonymous")),
         allows_additions=bool(ctx.text("additions")),
