@@ -42,6 +42,7 @@ router = Router()
 LOOKBACK_PERIOD = timedelta(weeks=6)
 """How far back to search for the latest request. It exceeds the time between two monthly requests."""
 DAILY_REQUEST_SPREAD = timedelta(hours=23)
+"""How far apart two messages of the same daily request can be. Under a day, so yesterday's is left out."""
 MAX_NAMES_SHOWN = 50
 
 
