@@ -211,6 +211,16 @@ def test_stop_asking_me_also_holds_for_reminders_until_it_is_undone(club: ChatCl
     assert list_readers(club, "Who helps?").count("Kim") == 2
 
 
+def test_an_author_can_have_twenty_recurring_polls(club: ChatClub) -> None:
+    for number in range(20):
+        start(club, "Kim", f'poll "Who has desk {number}?" "Me" "Not me" every Monday 9:00', "C1")
+
+    refusal = club.chats("Kim", f"{OFFICE} every Monday 9:00", "C1")
+
+    assert "You can have up to 20 recurring polls" in read_view(refusal)
+    assert len(read_schedules(club)) == 20
+
+
 def test_the_author_changes_it_and_keeps_the_rest(club: ChatClub) -> None:
     start(club, "Jo", f"{ROTA} multiple anonymous closes Friday 17:00")
     (before,) = read_schedules(club)

@@ -36,6 +36,7 @@ def add_poll(
     *,
     anonymous: bool = False,
     dates: bool = False,
+    places: int | None = None,
 ) -> int:
     """Stores a poll by Ana, and returns its number. Without a group, it asks a channel."""
 
@@ -47,7 +48,7 @@ def add_poll(
             options,
             tx.now + timedelta(days=1),
             conversation_id=expect(tx.conversations.get(CHANNEL)).id,
-            settings=PollSettings(several=True, anonymous=anonymous),
+            settings=PollSettings(several=True, anonymous=anonymous, places=places),
             group_id=find_group(tx, group).id if group else None,
             dates=dates,
         )
@@ -132,6 +133,12 @@ def test_a_members_token_reads_the_counts_and_no_person(api_site: Website) -> No
     assert not [name for name in NAMES if name in str([poll, date_poll])]
     described = data(get(api_site, "openapi.json"))
     assert not list(wrong(data(get(api_site, "polls")), {"$ref": "#/components/schemas/Polls"}, described))
+
+
+def test_the_api_gives_the_places_per_option_if_they_are_limited(api_site: Website) -> None:
+    numbers = add_poll(api_site, places=4), add_poll(api_site)
+
+    assert [data(get(api_site, f"polls/{number}"))["places"] for number in numbers] == [4, None]
 
 
 def test_a_token_reads_only_the_polls_to_open_groups(api_site: Website) -> None:
