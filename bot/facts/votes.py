@@ -22,7 +22,7 @@ from bot.domain.policy import Target
 from bot.domain.profiles import Body, Kind, Roll
 from bot.domain.prompts.prompts import FINAL_DAY_WINDOW
 from bot.domain.votes.ballots import select_counting_ballots
-from bot.domain.votes.consensus import ConsensusCall, replay_call
+from bot.domain.votes.consensus import ConsensusCall, is_outage_extension, replay_call
 from bot.domain.votes.history import (
     CertificationState,
     Step,
@@ -217,6 +217,10 @@ def has_missed_both_deadlines(tx: Transaction, vote: Vote) -> bool:
     # A call that closed long after its new deadline shows that Plenary was down then too.
     closing_delay = vote.closed_at - call.ends_at
     return closing_delay > OUTAGE_THRESHOLD
+
+
+def was_extended_after_outage(tx: Transaction, vote: Vote) -> bool:
+    return any(map(is_outage_extension, tx.vote_history.steps(vote.id)))
 
 
 def list_extensions(tx: Transaction, vote: Vote) -> list[Step]:

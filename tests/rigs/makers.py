@@ -68,8 +68,7 @@ class Makers(Timely, Club):
         )
 
     def go_to(self, at: datetime) -> None:
-        self.now = at
-        self.fire()
+        self.pass_time(at - self.now)
 
     def load(self, text: str) -> None:
         self.do(lambda tx: tx.load_community(read_community(text, "community.yaml"), text))

@@ -11,7 +11,7 @@ from tests.rigs.finding import find_in
 from tests.rigs.forker import ForkedServer, Forker
 from tests.scenarios.pages import Page
 from tests.scenarios.town import CLOCKED, until_first_day
-from tests.scenarios.waiting import list_consensus_deadlines, until_done
+from tests.scenarios.waiting import list_deadlines, until_done
 from tests.scenarios.web_person import WebPerson
 from tests.standins.mail import MailHost, MailServerHere
 
@@ -41,7 +41,7 @@ class Week:
     def later(self, days: float) -> None:
         offset = self.days + days
         end = datetime.now(UTC) + timedelta(days=offset)
-        for deadline in list_consensus_deadlines(self.server.database_url, end):
+        for deadline in list_deadlines(self.server.database_url, end):
             self._move_clock((deadline - datetime.now(UTC)) / timedelta(days=1))
         self._move_clock(offset)
 

@@ -21,7 +21,7 @@ from tests.scenarios.names import FAMILIES, MINISTRIES, ORGANISATIONS, PEOPLE
 from tests.scenarios.people import Person, await_result, invite_with_code, tidy
 from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.waiting import list_consensus_deadlines, list_timers, until_done
+from tests.scenarios.waiting import list_deadlines, list_timers, until_done
 from tests.scenarios.web_person import WebPerson
 from tests.standins.slack import FakeSlack
 from tests.standins.teams import FakeTeams
@@ -96,7 +96,7 @@ class Town:
         until_done(self.server.database_url, lambda: self.now, is_drawn=False)
         span = timedelta(days=days, hours=hours, seconds=seconds)
         offset = self.days + span / timedelta(days=1)
-        for deadline in list_consensus_deadlines(self.server.database_url, self.now + span):
+        for deadline in list_deadlines(self.server.database_url, self.now + span):
             self._goes_on((deadline - datetime.now(UTC)) / timedelta(days=1))
             until_done(self.server.database_url, lambda: self.now, is_drawn=False)
         self._goes_on(offset)
@@ -107,7 +107,8 @@ class Town:
 
     def awaits_consensus(self) -> None:
         """Moves the clock to the end of the open consensus calls."""
-        deadline = list_consensus_deadlines(self.server.database_url, self.now + timedelta(days=365))[-1]
+        next_year = self.now + timedelta(days=365)
+        deadline = list_deadlines(self.server.database_url, next_year, kind='"consensus"')[-1]
         self.later(seconds=(deadline - self.now).total_seconds() + 1)
 
     @contextmanager

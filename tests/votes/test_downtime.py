@@ -86,15 +86,6 @@ def test_an_objection_can_still_be_settled_after_its_missed_deadline(asked: Make
     assert read_call(asked).result is Result.NOT_AGREED
 
 
-def test_another_vote_closes_at_once(club: Makers) -> None:
-    plenary = club.do(lambda tx: tx.groups.plenary.slug)
-    club.open_motion("Sam", f"{plenary} “Buy a saw?”")
-
-    sleep(club, 21)
-
-    assert read_call(club).closed_at == club.now
-
-
 @pytest.mark.parametrize("late", [timedelta(minutes=20), timedelta(days=2)], ids=str)
 def test_an_election_that_has_missed_its_meeting_gets_its_full_window(club: Makers, late: timedelta) -> None:
     election = club.call("Treasurer", "Ana", "Ben", when=club.meeting.id)

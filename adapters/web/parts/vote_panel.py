@@ -154,6 +154,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
             *render_doubts(tx, vote, l10n),
             *render_withdrawn(tx, vote, l10n),
             *render_meeting_close_warning(tx, vote, l10n),
+            *render_outage_note(tx, vote, l10n),
         ),
         "options": render_options(mark_withdrawn(tx, vote, l10n), l10n),
         # Who votes, and what the result will mean.
@@ -183,11 +184,7 @@ def _build_form(tx: Transaction, vote: Vote, voting_as: tuple[Unit, Rank], visit
 def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Element, ...]:
     """Renders the objections to a consensus call, and the organisation for which the reader may object."""
     own_status = consensus.render_right_to_object(tx, vote, visit.member, visit.l10n) if visit.member else ()
-    return (
-        *render_outage_note(tx, vote, visit.l10n),
-        *consensus.render_objections(tx, vote, visit.l10n),
-        *own_status,
-    )
+    return (*consensus.render_objections(tx, vote, visit.l10n), *own_status)
 
 
 def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, can_vote: bool) -> tuple[Button, ...]:

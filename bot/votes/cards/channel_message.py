@@ -80,6 +80,7 @@ def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iter
         else l10n.say("until {at}", at=vote.closes_at)
     )
     yield l10n.paragraph(*join_facts(deciders, turnout, deadline))
+    yield from render_outage_note(tx, vote, l10n)
     yield Actions((*build_ballot_buttons(tx, vote, l10n).buttons, questions.build_details_button(vote, l10n)))
     yield from result_bars.render_running_tally(tx, vote, l10n)
     # `rule.people` means that the community is a club: its members are people, not organisations.

@@ -9,6 +9,7 @@ is the vote's current state.
 """
 
 from bot.domain.expecting import expect
+from bot.domain.profiles import Kind
 from bot.domain.votes.consensus import is_outage_extension
 from bot.domain.votes.history import RULING_STEPS, StepKind, find_last_step
 from bot.domain.votes.remarks import accepts_comments
@@ -25,6 +26,7 @@ from bot.votes.cards.ballots import build_ballot_buttons
 from bot.votes.cards.consensus import render_outage_extension
 from bot.votes.cards.notice_bases import ExpiringVoteNotice, VoteNotice, render_vote_state
 from bot.votes.cards.remarks import name_author, quote_doubt
+from bot.votes.cards.results import render_outage_note
 from bot.votes.cards.withdrawals import render_withdrawn
 from bot.votes.reminders import render_answered_request
 
@@ -92,8 +94,9 @@ class VoteExtended(ExpiringVoteNotice):
         if not extensions:
             return None
         extension = extensions[self.extension_number - 1] if self.extension_number else extensions[-1]
-        # Plenary extends a consensus call by itself if it was down at the deadline.
-        if is_outage_extension(extension):
+        # Plenary extends a vote by itself if it was down at the deadline.
+        is_after_outage = is_outage_extension(extension)
+        if is_after_outage and vote.rule.kind is Kind.CONSENSUS:
             return render_outage_extension(tx, vote, ctx.reader, l10n)
         # An objection to a consensus call sets its own deadline, which replaces the extended one.
         if facts.read_consensus_call(tx, vote).objections:
@@ -108,12 +111,13 @@ class VoteExtended(ExpiringVoteNotice):
             has_not_voted = facts.find_silent_unit(tx, vote, unit.id) is not None
             if has_not_voted:
                 buttons = build_ballot_buttons(tx, vote, l10n).buttons
+        given_reason = l10n.text("Reason: {reason}", Style.MUTED, reason=extension.reason)
         return questions.render_vote_update(
             vote,
             l10n.words("Vote {number} has been extended", number=vote.id),
             l10n,
             l10n.text("The new deadline is {at}.", at=vote.closes_at),
-            l10n.text("Reason: {reason}", Style.MUTED, reason=extension.reason),
+            *(render_outage_note(tx, vote, l10n) if is_after_outage else (given_reason,)),
             *question_context,
             *own_ballot,
             *render_withdrawn(tx, vote, l10n),

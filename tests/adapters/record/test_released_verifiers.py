@@ -2,6 +2,7 @@
 
 import subprocess
 import sys
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -74,12 +75,36 @@ def lapse(tmp_path_factory: pytest.TempPathFactory) -> Exported:
     return exported
 
 
-@pytest.fixture(scope="session", autouse=True, params=["endorsement", "entered_ballots", "lapse"])
+@pytest.fixture(scope="session")
+def outage(tmp_path_factory: pytest.TempPathFactory) -> Exported:
+    """A vote with ballots from after its first deadline, at which Plenary was down."""
+    with Makers(tmp_path_factory.mktemp("outage")) as club:
+        club.open_motion("Sam", "plenary “Sell the tent?”")
+        club.does("Sam", "vote 1 yes")
+        club.now += timedelta(days=21)
+        club.fire()
+        for name in ("Ana", "Ben", "Cleo", "Dev"):
+            assert "You voted No" in club.reads(name, "vote 1 no")
+        club.later(days=3)
+        club.do(lambda tx: tx.log.number_events(1000))
+        exported = export_record(club, "vote", 1)
+    for word in (b"vote-extended", b"vote-closed"):
+        assert word in exported["log.jsonl"]
+    return exported
+
+
+@pytest.fixture(
+    scope="session", autouse=True, params=range(4), ids=["endorsement", "entered", "lapse", "outage"]
+)
 def exported(
-    request: pytest.FixtureRequest, endorsement: Exported, entered_ballots: Exported, lapse: Exported
+    request: pytest.FixtureRequest,
+    endorsement: Exported,
+    entered_ballots: Exported,
+    lapse: Exported,
+    outage: Exported,
 ) -> Exported:
     """Every test asks for it, so the records exist before the browser's event loop runs."""
-    return {"endorsement": endorsement, "entered_ballots": entered_ballots, "lapse": lapse}[request.param]
+    return (endorsement, entered_ballots, lapse, outage)[request.param]
 
 
 @pytest.mark.parametrize("commit", [*RELEASES, "HEAD"])
