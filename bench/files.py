@@ -3,6 +3,7 @@
 import asyncio
 import hashlib
 import os
+import signal
 import sys
 import time
 from collections.abc import Awaitable, Mapping
@@ -21,7 +22,7 @@ from adapters.web import session
 from bench import load
 from bench.ballots import TEAM, Press, SlackBallots, name_voter
 from bench.bench import VOTERS, Bench, Figure, require, reserve_core
-from bench.processes import ROOT, Server, read_memory
+from bench.processes import LONGEST_START, ROOT, Server, read_memory
 from bench.product import build_server, count_rows, find_database
 from bench.seeding import OpenVote, opened, render_notice, seed_slack
 from bench.sink import Sink
@@ -44,7 +45,7 @@ STORED = 15
 PAUSE = 0.05
 """Seconds between a receipt and the next ballot."""
 MEGABYTES = 300
-BACKUP = "backup.plenary"
+SERVER_MODULE = "bench.serve_with_backup_signal"
 PHOTO_SIZES = ((4032, 3024), (8160, 6120))
 """Those of phones, in pixels."""
 
@@ -71,6 +72,7 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
     settings = {
         "PLENARY_DATA": str(folder),
         "PLENARY_DATABASE_URL": url,
+        "PLENARY_BACKUPS": str(folder / "backups"),
         "PLENARY_FILE_QUOTA": str(quota + 1),  # a form is a little larger than its file
         "PLENARY_URL": "http://plenary.example.org",
     }
@@ -83,7 +85,7 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
     with reserve_core() as core:
         async with Sink(TEAM) as sink:
             slack = SlackBallots(voters, sink)
-            with build_server(folder, core, slack.settings, settings) as server:
+            with build_server(folder, core, slack.settings, settings, module=SERVER_MODULE) as server:
                 await server.settle()
                 hall = Hall(server, slack, sink, vote)
                 await hall.cast()  # the first answer of a server takes longer, also without files
@@ -95,11 +97,14 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
                 require(count_rows(url, "attachments") == stored + uploads, "uploads are missing")
                 memory = server.read_memory("VmHWM")
 
-                backing_up = asyncio.create_task(_run_command(folder, settings, "backup", BACKUP))
-                during_backup = await hall.vote_during(backing_up)
+                await _start_backup(server, folder / "backups")
+                during_backup = await hall.vote_during(_wait_for_file(folder / "backups", "*.plenary"))
+                memory_with_backup = server.read_memory("VmHWM")
                 withdrawal = await hall.vote_during(hall.withdraw(authors[0], stored, url))
                 pictures = await _measure_pictures(hall, authors[-1], name)
-    restoring = await _run_command(folder, settings, "restore", BACKUP, "--replace")
+    restoring = await _run_command(
+        folder, settings, "restore", str(max(folder.glob("backups/*"))), "--replace"
+    )
     kept = uploads + max(stored - MAX_ATTACHED_FILES, 0)  # the withdrawal survives the restore
     require(count_rows(url, "attachments") == kept, "restored files are missing")
 
@@ -111,7 +116,9 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
         Figure(heading, "until the last file has arrived, s", [transfers.seconds]),
         Figure(heading, "memory at the peak, MB", [memory], at_most=MEGABYTES),
         Figure(heading, "load of the machine then", [transfers.load]),
-        Figure(full, "memory of a backup, MB", [backing_up.result()], at_most=MEGABYTES),
+        Figure(
+            full, "memory at the peak after the server’s backup, MB", [memory_with_backup], at_most=MEGABYTES
+        ),
         Figure(full, "time of a backup, s", [during_backup.seconds]),
         Figure(full, "slowest ballot during the backup, s", [during_backup.slowest], at_most=1),
         Figure(full, "slowest ballot while five files are deleted, s", [withdrawal.slowest], at_most=1),
@@ -238,6 +245,18 @@ class Hall:
     def _open_browser(self, author: Author) -> aiohttp.ClientSession:
         headers = {"cookie": f"plenary={author.token}", "sec-fetch-site": "same-origin"}
         return aiohttp.ClientSession(f"http://127.0.0.1:{self.server.port}", headers=headers)
+
+
+async def _start_backup(server: Server, folder: Path) -> None:
+    """Returns when the server has begun to write its hourly backup."""
+    os.kill(server.pid, signal.SIGUSR1)
+    await _wait_for_file(folder, "*")
+
+
+async def _wait_for_file(folder: Path, pattern: str) -> None:
+    async with asyncio.timeout(LONGEST_START):
+        while not any(folder.glob(pattern)):  # noqa: ASYNC110, ASYNC240 - another process writes it
+            await asyncio.sleep(0.02)
 
 
 async def _run_command(folder: Path, settings: Mapping[str, str], *words: str) -> float:

@@ -13,7 +13,9 @@ def find_database(folder: Path) -> str:
     return f"sqlite:///{folder / 'plenary.sqlite'}"
 
 
-def build_server(folder: Path, core: int | None, *settings: Mapping[str, str], source: str = "") -> Server:
+def build_server(
+    folder: Path, core: int | None, *settings: Mapping[str, str], source: str = "", module: str = "bot"
+) -> Server:
     """The product with its data in `folder`. `source` is the community's file."""
     file = folder / "community.yaml"
     file.write_text(source or without_prompts())
@@ -21,11 +23,12 @@ def build_server(folder: Path, core: int | None, *settings: Mapping[str, str], s
         "PLENARY_DATA": str(folder),
         "PLENARY_DATABASE_URL": find_database(folder),
         "PLENARY_COMMUNITY": str(file),
+        "PLENARY_BACKUPS": "off",
         "PLENARY_METRICS": f"127.0.0.1:{free_port()}",
     }
     for more in settings:
         environment |= more
-    return Server("bot", folder, core, environment, args=("serve", "--host", "127.0.0.1"))
+    return Server(module, folder, core, environment, args=("serve", "--host", "127.0.0.1"))
 
 
 def count_rows(database_url: str, table: str) -> int:

@@ -31,6 +31,7 @@ from adapters.program import client_secrets, metrics
 from adapters.program.community_loading import set_up_community
 from adapters.program.connections import Platforms, open_platforms
 from adapters.program.database import open_checked_store
+from adapters.program.hourly_backups import CHECK_INTERVAL_SECONDS, HourlyBackups
 from adapters.program.page_access import has_chat_with_pages, list_platforms_without_pages
 from adapters.program.readiness import Readiness
 from adapters.program.scheduler import Scheduler
@@ -147,6 +148,7 @@ async def open_application(
         # still open. `jobs.rosters` fetches the member lists of channels, and `jobs.workers` send the outbox.
         for service in (downloader, webhooks, jobs.rosters, jobs.workers, scheduler):
             stack.push_async_callback(service.stop)
+        _repeat_backups(scheduler, stack, store, settings, clock)
         # `platforms.gates` are the platforms' HTTP endpoints, by URL path.
         asgi = RootApp(platforms.gates, web.asgi, Readiness(store))
         start = partial(_start_background_work, scheduler, jobs, platforms, is_demo=bool(stage))
@@ -210,3 +212,12 @@ def _repeat_background_work(
     scheduler.repeat(partial(metrics.measure_backlog, store), metrics.BACKLOG_CHECK_SECONDS)
     scheduler.repeat(downloader.round, downloads.ROUND_INTERVAL_SECONDS)
     scheduler.repeat(files.discard_abandoned, DISCARD_INTERVAL_SECONDS)
+
+
+def _repeat_backups(
+    scheduler: Scheduler, stack: AsyncExitStack, store: Store, settings: Settings, clock: Clock
+) -> None:
+    if settings.backup_folder:
+        backups = HourlyBackups(store, settings, settings.backup_folder, clock)
+        scheduler.repeat(backups.round, CHECK_INTERVAL_SECONDS, is_irreversible=True)  # it deletes old ones
+        stack.callback(backups.interrupt)  # this runs before the scheduler waits for its jobs

@@ -57,6 +57,8 @@ def set_up_community(
     replan_prompts(tx)
     schedule_minutes_indexing(tx)
     plan_secret_warnings(tx, client_secrets.list_secrets(settings))
+    if settings.backup_folder is None:
+        tx.backups.delete_status()
     # Gives a placeholder name to people whose name is only the id of their account.
     identities.replace_id_names(tx, localizers)
     # Earlier versions could appoint a lead whose organisation had no representative in the group. Such a lead

@@ -62,6 +62,7 @@ def _build_settings(tour: TourPlan, data_folder: Path, origin: str) -> Settings:
         data=data_folder / f"demo{tour.path.replace('/', '-')}",
         community=tour.story.community,
         board="public",
+        backups=False,
         url=f"{origin}{tour.path}",
         file_quota=FILE_QUOTA_MEGABYTES,
     )

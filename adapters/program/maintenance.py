@@ -12,7 +12,7 @@ from adapters.encryption.key_folder import KeyFolder
 from adapters.formats import community
 from adapters.formats.record.files import Files, find_export_scope, sign_files, write_record
 from adapters.program import highwater
-from adapters.program.backup_rotation import delete_old_backups, format_backup_name
+from adapters.program.backup_rotation import rotate_backups
 from adapters.program.community_changes import describe_loading
 from adapters.program.counts import summarise_community
 from adapters.program.database import describe_restored, open_checked_store, read_from_store, run_in_store
@@ -42,7 +42,8 @@ from bot.ports.viewers import COMMON, EVERYTHING
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis.findings import Diagnosis
 from bot.votes.restoring import RestoreSummary, begin_epoch
-from store import BackupRefused, DatabaseIsNewer, DatabaseIsOlder, DatabaseUnusable, back_up
+from store import DatabaseIsNewer, DatabaseIsOlder, DatabaseUnusable, back_up
+from store.engine.backup import Backup
 from store.engine.copying import ProgressCallback
 
 SECRETARY_CODE_LIFETIME = timedelta(hours=24)
@@ -142,23 +143,13 @@ class Maintenance:
 
     def backup(self, file: Path, progress: ProgressCallback) -> str:
         """Writes a backup while the bot may be running."""
-        backup = back_up(read_settings().database, file, progress)
-        return (
-            f"Wrote and verified {file}: {sum(backup.rows.values())} rows as of "
-            f"{backup.made_at:%Y-%m-%d %H:%M:%S} UTC. "
-            "The backup does not include the keys of encrypted votes."
-        )
+        return _describe_backup(file, back_up(read_settings().database, file, progress))
 
     def rotate_backups(self, folder: Path, progress: ProgressCallback) -> str:
-        """Writes a backup into the folder. Only if that succeeds does it delete old backups there."""
-        now = Clock().now()
-        try:
-            folder.mkdir(mode=0o700, exist_ok=True)
-            summary = self.backup(folder / format_backup_name(now), progress)
-            deleted_count = delete_old_backups(folder, now)
-        except OSError as error:
-            raise BackupRefused(f"{folder} cannot be used as a backup folder: {error.strerror}.") from None
-        return f"{summary}\nOld backups deleted: {deleted_count}."
+        """Writes a backup into the folder, and deletes the old ones there."""
+        rotation = rotate_backups(read_settings().database, folder, Clock().now(), progress)
+        summary = _describe_backup(rotation.file, rotation.backup)
+        return f"{summary}\nOld backups deleted: {rotation.deleted_count}."
 
     def restore(self, file: Path, replace: bool, progress: ProgressCallback) -> str:
         """Restores a backup, and returns its consequences. `replace` allows overwriting a database."""
@@ -193,6 +184,14 @@ class Maintenance:
         for name, file_content in sign_files(files, signer).items():
             (folder / name).write_bytes(file_content)
         return f"Wrote {folder}. Anyone can verify it with: python3 verify.py {folder}"
+
+
+def _describe_backup(file: Path, backup: Backup) -> str:
+    return (
+        f"Wrote and verified {file}: {sum(backup.rows.values())} rows as of "
+        f"{backup.made_at:%Y-%m-%d %H:%M:%S} UTC. "
+        "The backup does not include the keys of encrypted votes."
+    )
 
 
 def _ensure_community(tx: Transaction, settings: Settings) -> None:

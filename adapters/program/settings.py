@@ -42,7 +42,7 @@ class Settings(BaseModel):
     model_config = ConfigDict(extra="forbid", frozen=True)
 
     data: Path = Path("data")
-    """The folder for the database and the keys, unless other settings put them elsewhere."""
+    """The folder for the database, its backups and the keys, unless other settings put them elsewhere."""
     database_url: str = ""
     community: str = "logistics"
     """The path of a community file, or the name of a built-in community."""
@@ -56,6 +56,8 @@ class Settings(BaseModel):
     """HOST:PORT at which metrics are served, or "" to turn them off."""
     keys: Path | None = None
     """The keys folder, or None for the default. See `keys_folder`."""
+    backups: Annotated[bool | Path, Field(union_mode="left_to_right")] = True
+    """The folder for the hourly backups, or whether to write them to the default one. See `backup_folder`."""
     file_quota: int = 0
     """The megabytes available for members' files. With 0, new files are kept only as links."""
     secret_key: SecretStr = SecretStr("")
@@ -99,7 +101,7 @@ class Settings(BaseModel):
     @field_validator("url")
     @classmethod
     def _check_url(cls, value: str) -> str:
-        if value and not re.fullmatch(r"https?://[^\s/]+(/[^\s]*)?", value):
+        if value and not re.fullmatch(r"https?://[^\s/]+(?<!:)(/[^\s]*)?", value):
             raise ValueError("use the full URL that members open, for example https://plenary.example.org")
         return value.rstrip("/")
 
@@ -176,9 +178,16 @@ class Settings(BaseModel):
     def keys_folder(self) -> Path:
         """The folder for the keys of encrypted votes, and for other files that must stay out of backups.
 
-        The default is inside the data folder.
+        The default is inside the data folder, but `plenary setup` puts it next to that folder.
         """
         return self.keys or self.data / "keys"
+
+    @property
+    def backup_folder(self) -> Path | None:
+        """The folder for the hourly backups, or None if they are off."""
+        if isinstance(self.backups, Path):
+            return self.backups
+        return self.data / "backups" if self.backups else None
 
     @property
     def secret_keys(self) -> tuple[str, ...]:

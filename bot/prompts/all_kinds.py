@@ -72,6 +72,7 @@ from bot.notifications.reminder import Reminder
 from bot.people.cards.absences import AbsenceChanged
 from bot.people.cards.account_changes import ChangeAsked, ChangeEnded, ChangeUndelivered
 from bot.people.cards.announcements import AccountsJoined, NameKept, ProfileChanged, ProfileChangedMail
+from bot.people.cards.backups import BackupTrouble
 from bot.people.cards.claims import ClaimConfirmed, ClaimMade, ClaimRefused
 from bot.people.cards.closed_accounts import AccountClosed
 from bot.people.cards.code_mails import AddressCodeMail, InvitationMail, SignInMail, WelcomeMail
@@ -169,6 +170,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     AlternateVoted,
     AnnouncementPosted,
     AnnouncementCorrected,
+    BackupTrouble,
     BallotEntered,
     BallotRecorded,
     BriefingCopy,

@@ -15,6 +15,17 @@ spec:
     requests:
       storage: 100Mi
 ---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  # Holds the hourly backups. All replicas share it. docs/backups.md says how large it must be.
+  name: plenary-backups
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests:
+      storage: 10Gi
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -65,6 +76,8 @@ spec:
           env:
             - name: PLENARY_KEYS
               value: /keys/sealed
+            - name: PLENARY_BACKUPS
+              value: /backups
           ports:
             - name: http
               containerPort: 3978
@@ -100,6 +113,8 @@ spec:
           volumeMounts:
             - name: keys
               mountPath: /keys
+            - name: backups
+              mountPath: /backups
             - name: data
               mountPath: /var/lib/plenary
             - name: scratch
@@ -108,6 +123,9 @@ spec:
         - name: keys
           persistentVolumeClaim:
             claimName: plenary-keys
+        - name: backups
+          persistentVolumeClaim:
+            claimName: plenary-backups
         - name: data
           emptyDir: {}
         - name: scratch

@@ -101,16 +101,15 @@ def _keep_old_database(path: Path) -> None:
 
     Its own name stays until the backup replaces it, so there is always one complete database.
     """
-    if not path.exists():
-        return
     suffix = f"before-{datetime.now(UTC):%Y%m%dT%H%M%S.%fZ}"
-    with suppress(sqlite3.DatabaseError), closing(sqlite3.connect(path)) as old:
-        old.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    if path.exists():
+        with suppress(sqlite3.DatabaseError), closing(sqlite3.connect(path)) as old:
+            old.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+        os.link(path, path.with_name(f"{path.name}.{suffix}"))
     wal_file = path.with_name(f"{path.name}-wal")
-    if wal_file.exists():  # left by a damaged database; SQLite must not apply it to the new one
+    if wal_file.exists():  # left by a damaged or deleted database; SQLite would apply it to the new one
         wal_file.rename(path.with_name(f"{path.name}.{suffix}-wal"))
     path.with_name(f"{path.name}-shm").unlink(missing_ok=True)
-    os.link(path, path.with_name(f"{path.name}.{suffix}"))
     sync_folder(path.parent)
 
 

@@ -213,6 +213,7 @@ INVENTORY: Mapping[str, TableInventory] = {
     "tree": TableInventory(codes="hashes key"),
     "witnesses": TableInventory(codes="root key"),
     "epochs": TableInventory(),
+    "backup_status": TableInventory(codes="failure"),
 }
 
 

@@ -206,7 +206,8 @@ _COMMON_TABLES_BY_REASON = {
         calendar_entries deliveries drawings questions requests update_drafts
     """,
     "It has only keys, hashes and states, and no text that anybody wrote.": """
-        file_reservations routine_holds routine_notices slots timers token_posts tree witnesses writes
+        backup_status file_reservations routine_holds routine_notices slots timers token_posts tree witnesses
+        writes
     """,
     "A row can only be found through a gated row: a file, or an event.": "file_downloads quotes",
 }

@@ -1,4 +1,4 @@
-"""The tables of the record, of answered requests, and of restores.
+"""The tables of the record, of answered requests, and of backups and restores.
 
 The record is the append-only log of events. Its entries are the leaves of a Merkle tree (RFC 6962), so that a
 later change to one of them can be detected.
@@ -6,7 +6,9 @@ later change to one of them can be detected.
 
 from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Text, text
 
+from bot.domain.backups import BackupFailure
 from store.schema.types import (
+    EnumText,
     Id,
     Json,
     id_column,
@@ -110,4 +112,20 @@ epochs = table(
 
 A backup contains a row without `began_at`, for the epoch that its restore will begin. Nothing uses a database
 that has such a row.
+"""
+
+
+backup_status = table(
+    "backup_status",
+    Column("id", Id, primary_key=True, autoincrement=False),
+    instant_column("next_at"),
+    optional_instant_column("newest_at"),
+    optional_instant_column("oldest_at"),
+    Column("failure", EnumText(BackupFailure)),
+    optional_instant_column("failing_since"),
+    CheckConstraint("id = 1", name="one"),
+)
+"""The state of the hourly backups, in a single row; see `BackupStatus`. There is no row if they are off.
+
+`next_at` is when a replica may begin the next backup.
 """

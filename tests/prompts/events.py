@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import insert
 
 from adapters.formats import community
+from bot.domain.backups import BackupConcern, BackupFailure, BackupStatus
 from bot.domain.elections.candidates import Consent
 from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
@@ -442,6 +443,11 @@ class World:
         plan_secret_warnings(self.tx, [secret])
         return 0, secret.key
 
+    def fail_backup(self) -> tuple[int, str]:
+        self.tx.backups.claim(DAY)
+        self.tx.backups.save_status(BackupStatus(None, None, BackupFailure.NO_ROOM, self.tx.now), self.tx.now)
+        return 0, BackupConcern.FAILING.value
+
     def workspace(self) -> int:
         self.tx.tenants.save_name(Platform.SLACK, "T0PARTNER", "Partner")
         return expect(self.tx.tenants.get(Platform.SLACK, "T0PARTNER")).id
@@ -614,6 +620,7 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "refused-claim": World.refused,
     "connection-cut": World.cut,
     "secret-expires": World.secret,
+    "backup-trouble": World.fail_backup,
     "workspace-waits": World.workspace,
     "admitted": World.workspace,
     "account-change": World.account_change,

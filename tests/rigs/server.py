@@ -190,6 +190,7 @@ class Server:
             "PYTHONPATH": str(ROOT),
             "PYTHONUNBUFFERED": "1",
             "PLENARY_DATA": str(self.folder / "data"),
+            "PLENARY_BACKUPS": "off",  # each jump of a test's clock would cause one
             "PLENARY_DATABASE_URL": self.database_url,
             "PLENARY_METRICS": f"127.0.0.1:{self.metrics_port}",
             **self.settings,

@@ -26,6 +26,7 @@ class TaskKind(Enum):
     VOTES = "votes are paused, or close soon and lack ballots"
     ADMISSION = "people or a workspace wait to be let in"
     CLOSED = "somebody with a closed account may have left"
+    BACKUPS = "backups fail, or one is too old"
     UNREACHED = "people who act for others hear nothing from us"
     ENQUIRIES = "messages to the secretariat wait for a reply"
     PROPOSALS = "proposed agenda items wait for an answer"
@@ -48,6 +49,7 @@ RESPONSE_TIMES: Mapping[TaskKind, timedelta] = {
     TaskKind.LEADING: timedelta(0),
     TaskKind.ADMISSION: timedelta(days=1),
     TaskKind.CLOSED: timedelta(days=1),
+    TaskKind.BACKUPS: timedelta(days=1),
     TaskKind.UNREACHED: timedelta(days=3),
     TaskKind.ENQUIRIES: timedelta(days=3),
     TaskKind.VERSIONS: timedelta(days=3),

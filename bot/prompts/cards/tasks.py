@@ -44,6 +44,7 @@ from bot.facts.versions import find_newer_version
 from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.people.cards import claims, closed_accounts, lookalikes, unreachable, workspaces
 from bot.people.cards.account_changes import describe_proposal, withdraw_button
+from bot.people.cards.backups import describe_backup_concern
 from bot.people.unreachable import list_unreachable
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -87,6 +88,7 @@ def list_secretariat_tasks(tx: Transaction, l10n: Localizer, *, can_send_email: 
         lambda: _list_closed_accounts(tx, l10n, can_send_email=can_send_email),
         lambda: _list_broken_connections(tx, l10n),
         lambda: _list_expiring_secrets(tx, l10n),
+        lambda: _list_backup_concerns(tx, l10n),
         lambda: _list_unreached(tx, open_votes, l10n, can_send_email=can_send_email),
         lambda: _list_replaced_versions(tx, l10n),
         lambda: _list_challenges(tx, l10n),
@@ -305,6 +307,12 @@ def _list_expiring_secrets(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
             workspaces.describe_expiry(tx, secret, l10n),
             more=(workspaces.explain_renewal(l10n),),
         )
+
+
+def _list_backup_concerns(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    for concern, since in tx.backups.get_status().list_concerns(tx.now).items():
+        title, explanation = describe_backup_concern(tx, concern, since, l10n)
+        yield Task(TaskKind.BACKUPS, title, more=explanation)
 
 
 def _list_unreached(

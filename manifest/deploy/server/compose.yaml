@@ -24,6 +24,8 @@ services:
       PLENARY_URL: https://${DOMAIN:?write a line such as DOMAIN=plenary.example.org into the file .env}
       # Caddy's address can change, so Plenary trusts X-Forwarded-For from any address. Never publish a port here.
       FORWARDED_ALLOW_IPS: "*"
+      # The setup prints this as the next step.
+      SETUP_START_COMMAND: docker compose up -d
     volumes:
       - data:/var/lib/plenary
       - keys:/var/lib/plenary-keys

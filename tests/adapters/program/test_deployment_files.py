@@ -32,7 +32,9 @@ def commands() -> set[str]:
     return set(get_command(cli.build_cli(None)).commands)  # type: ignore[arg-type, attr-defined]
 
 
-@pytest.mark.parametrize("file", sorted(path.name for path in DEPLOY.iterdir()))
+@pytest.mark.parametrize(
+    "file", sorted(str(path.relative_to(DEPLOY)) for path in DEPLOY.rglob("*") if path.is_file())
+)
 def test_only_settings_that_there_are_are_named(file: str) -> None:
     named = set(re.findall(r"PLENARY_[A-Z_]+", (DEPLOY / file).read_text("utf-8")))
 
@@ -44,8 +46,9 @@ def test_units_run_commands_that_there_are_and_hold_the_socket_of_the_service() 
     service, socket = unit("plenary.service"), unit("plenary.socket")
 
     assert service["Service"]["ExecStart"] == "/opt/plenary/.venv/bin/plenary serve"
-    assert "plenary backup --rotate /" in unit("plenary-backup.service")["Service"]["ExecStart"]
-    assert {"serve", "backup"} <= commands()
+    assert "PLENARY_BACKUPS=/var/lib/plenary-backup" in service["Service"]["Environment"].split()
+    assert "plenary-backup" in service["Service"]["StateDirectory"].split()
+    assert "serve" in commands()
     assert service["Unit"]["Requires"] == "plenary.socket"
     assert socket["Socket"]["ListenStream"] == "127.0.0.1:3978"
 

@@ -63,6 +63,29 @@ def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
     assert f"export PLENARY_SETTINGS={tmp_path}/other.toml; plenary serve" in elsewhere
 
 
+def test_the_keys_are_next_to_the_data_folder_unless_an_installation_has_them_inside(
+    forker: Forker, tmp_path: Path
+) -> None:
+    run_setup(forker, tmp_path, SECRETARY, "--yes")
+    assert settings(tmp_path)["keys"] == str(tmp_path / "data-keys")
+    assert not (tmp_path / "data" / "keys").exists()
+
+    (tmp_path / "data-keys").rename(tmp_path / "data" / "keys")
+    run_setup(forker, tmp_path, SECRETARY, "--yes")
+    assert "keys" not in settings(tmp_path)
+    assert not (tmp_path / "data-keys").exists()
+
+
+def test_in_a_container_it_names_the_next_step_and_refuses_a_domain_with_https(
+    forker: Forker, tmp_path: Path
+) -> None:
+    code, said = run_setup(forker, tmp_path, SECRETARY, "--yes", PLENARY_URL="https://https://a.test")
+    assert (code, "use the full URL" in said) == (2, True)
+
+    _, said = run_setup(forker, tmp_path, SECRETARY, "--yes", SETUP_START_COMMAND="docker compose up -d")
+    assert "Start Plenary with: docker compose up -d\n" in said
+
+
 def test_each_of_several_secretaries_gets_a_link_with_their_address(forker: Forker, tmp_path: Path) -> None:
     code, said = run_setup(forker, tmp_path, "--secretary=sol@example.org,ana@example.org", "--yes")
 
