@@ -26,13 +26,22 @@ from store.quick_polls import delete_poll_counts
 from store.rosters import Rosters
 from store.schema import metadata
 from store.schema.inventory import INVENTORY, list_member_columns
-from store.schema.people import codes, conversations, erasures, identities, mailboxes, members, organisations
+from store.schema.people import (
+    codes,
+    conversations,
+    erased_addresses,
+    erasures,
+    identities,
+    mailboxes,
+    members,
+    organisations,
+)
 from store.schema.record import requests
 from store.schema.votes import rolls
 from store.slots import ChannelMessages
 from store.statements.queries import read_row
 from store.statements.sql import Sql
-from store.statements.subject import Subject
+from store.statements.subject import Subject, cached_read
 
 ERASED_ID_PREFIX = "forgotten-"
 """The platform's id of an erased account or private chat is replaced by this prefix and the row's id."""
@@ -74,17 +83,35 @@ class Erasures(Subject):
 
         The matcher also gets the names of all other members, to tell them apart from this member's.
         """
-        member = self._sql.execute(select(members).where(members.c.id == member_id)).one()
-        accounts = self._sql.execute(select(identities).where(identities.c.member_id == member_id)).all()
-        mailbox = self._sql.execute(select(mailboxes).where(mailboxes.c.member_id == member_id)).first()
         other_names = self._sql.execute(select(members.c.name).where(members.c.id != member_id)).scalars()
-        names = (member.name, *(account.name for account in accounts))
-        addresses = [member.mail, *(account.mail for account in accounts)]
-        if mailbox:
-            addresses += [mailbox.address, mailbox.asked]  # the verified address and the unconfirmed one
-        user_ids = (account.external for account in accounts)
-        addresses += [user_id for user_id in user_ids if not user_id.startswith(ERASED_ID_PREFIX)]
-        return NameMatcher(filter(None, names), filter(None, addresses), other_names)
+        user_ids = self._sql.execute(select(identities.c.external).filter_by(member_id=member_id)).scalars()
+        addresses = self.list_addresses_of(member_id)
+        addresses |= {user_id for user_id in user_ids if not user_id.startswith(ERASED_ID_PREFIX)}
+        return NameMatcher(self.list_names_of(member_id), addresses, other_names)
+
+    def list_names_of(self, member_id: int) -> set[str]:
+        """Returns the names of a member and of their accounts."""
+        names = (
+            select(members.c.name)
+            .filter_by(id=member_id)
+            .union(select(identities.c.name).filter_by(member_id=member_id))
+        )
+        return set(filter(None, self._sql.execute(names).scalars()))
+
+    def list_addresses_of(self, member_id: int) -> set[str]:
+        """Returns the email addresses of a member and of their accounts, including an unconfirmed one."""
+        columns = identities.c.mail, mailboxes.c.address, mailboxes.c.asked
+        others = (select(column).filter_by(member_id=member_id) for column in columns)
+        addresses = select(members.c.mail).filter_by(id=member_id).union(*others)
+        return set(filter(None, self._sql.execute(addresses).scalars()))
+
+    def remember_address(self, address_hash: str) -> None:
+        self._sql.insert_if_new(erased_addresses, hash=address_hash)
+
+    @cached_read
+    def list_address_hashes(self) -> frozenset[str]:
+        """Returns the hashes of all erased people's email addresses."""
+        return frozenset(self._sql.execute(select(erased_addresses.c.hash)).scalars())
 
     def list_names(self) -> Sequence[tuple[int, str]]:
         """Returns (member id, name) for every member who is not erased.
@@ -178,6 +205,7 @@ def _clear_names(sql: Sql, member_id: int, label: str) -> None:
         wants_fewer=None,
         has_stopped_mail=None,
         wants_invitations=None,
+        vouched_at=None,
     )
     chat_ids = select(identities.c.conversation_id).where(identities.c.member_id == member_id)
     blank_chat = {"reference": "", "zone": "UTC", "parked": "forgotten"}

@@ -5,12 +5,14 @@ from functools import partial
 
 from sqlalchemy import select, union
 
+from bot.domain.high_water import Removal, RemovalKind
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.guests import Guest
 from bot.domain.people.name_spellings import NameMatcher
 from store.archive import Archive
 from store.mentions import find_meeting_mentions, find_mentions_in_column, replace_mention
 from store.minutes import mark_erased_guest
+from store.removals import Removals
 from store.schema.meetings import guests
 from store.schema.people import members, organisations
 from store.schema.record import requests
@@ -28,6 +30,9 @@ class Guests(Subject):
             )
         )
 
+    def get(self, guest_id: int) -> Guest | None:
+        return self._sql.find(guests, guest_id, _read_guest)
+
     def set_presence(self, guest_id: int, presence: Presence | None) -> None:
         """Stores whether a guest is present. None means that they are only expected."""
         self._sql.update(guests, guest_id, presence=presence)
@@ -39,6 +44,7 @@ class Guests(Subject):
         and still count the guest.
         """
         self._sql.update(guests, guest.id, name="")
+        Removals(self._sql).note(Removal(RemovalKind.GUEST, guest.id))
         other_names = union(
             select(members.c.name),
             select(organisations.c.name),

@@ -51,13 +51,15 @@ from store.schema.meetings import (
     minutes,
     note_versions,
 )
-from store.schema.people import channel_members, conversations, identities, mailboxes, members
+from store.schema.people import channel_members, conversations, identities, mailboxes, members, name_reviews
 from store.schema.record import events, quotes
 from store.schema.votes import remarks, rolls, votes
 from store.statements.sql import Sql
 from store.vote_rules import replace_rule
 
-SKIPPED_TABLES = frozenset({members, identities, conversations, mailboxes, channel_members, archive})
+SKIPPED_TABLES = frozenset(
+    {members, identities, conversations, mailboxes, channel_members, name_reviews, archive}
+)
 """The tables with people's own names, and the search index, which is updated from each changed text."""
 BATCH_SIZE = 2000
 """How many texts are in memory during a search."""
@@ -104,12 +106,12 @@ def find_meeting_mentions(sql: Sql, spellings: NameMatcher, meeting_id: int) -> 
 def find_mentions_in_column(
     sql: Sql, spellings: NameMatcher, column: Column[Any], *conditions: ColumnElement[bool]
 ) -> Iterator[Mention]:
-    for *key, text in _read_texts(sql, column, *conditions):
+    for *key, text in read_texts(sql, column, *conditions):
         if spellings.is_in(text):
             yield Mention(column.table.name, column.name, tuple(key))
 
 
-def _read_texts(sql: Sql, column: Column[Any], *conditions: ColumnElement[bool]) -> Iterator[Any]:
+def read_texts(sql: Sql, column: Column[Any], *conditions: ColumnElement[bool]) -> Iterator[Any]:
     """Yields `(*primary key, text)` for each row whose text is not empty, reading in batches."""
     keys = list(column.table.primary_key.columns)
     text = type_coerce(column, Text)

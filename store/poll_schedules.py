@@ -7,9 +7,11 @@ from typing import Any
 
 from sqlalchemy import delete, select, update
 
+from bot.domain.high_water import Removal, RemovalKind
 from bot.domain.votes.poll_schedules import PollSchedule
 from bot.domain.votes.quick_polls import PollSettings
 from store.news_schedules import read_timetable, write_timetable
+from store.removals import Removals
 from store.schema.votes import muted_polls, poll_schedules
 from store.statements.queries import insert_into, read_row
 from store.statements.subject import Subject
@@ -29,6 +31,7 @@ class PollSchedules(Subject):
     def delete(self, schedule_id: int) -> None:
         self._sql.execute(delete(muted_polls).filter_by(schedule_id=schedule_id))
         self._sql.execute(delete(poll_schedules).filter_by(id=schedule_id))
+        Removals(self._sql).note(Removal(RemovalKind.POLL_SCHEDULE, schedule_id))
 
     def get(self, schedule_id: int) -> PollSchedule | None:
         return self._sql.find(poll_schedules, schedule_id, _read_schedule)

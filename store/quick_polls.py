@@ -12,15 +12,19 @@ from typing import Any
 
 from sqlalchemy import Insert, Select, Text, Update, bindparam, case, delete, func, or_, select, update
 
+from bot.domain.expecting import expect
+from bot.domain.high_water import Removal, RemovalKind
 from bot.domain.votes.quick_polls import (
     DEFAULT_SETTINGS,
     MAX_NAMES_PER_OPTION,
+    REMOVED_OPTION,
     Answers,
     PollSettings,
     QuickPoll,
     Tally,
     count_answers,
 )
+from store.removals import Removals
 from store.schema.people import members
 from store.schema.votes import quick_additions, quick_answers, quick_counts, quick_polls
 from store.statements.queries import is_in_parameter, read_row, upsert
@@ -76,6 +80,7 @@ class QuickPolls(Subject):
 
     def change(self, poll: QuickPoll) -> None:
         """Stores an edited poll, and deletes the answers for removed options. Call `lock` first."""
+        self._note_removed_options(expect(self.get(poll.id)), poll)
         self._sql.update(
             quick_polls,
             poll.id,
@@ -94,6 +99,17 @@ class QuickPolls(Subject):
     def set_group(self, poll_id: int, group_id: int) -> None:
         """Makes the poll of a conversation ask a group. Call `lock` first."""
         self._sql.update(quick_polls, poll_id, group_id=group_id)
+
+    def _note_removed_options(self, before: QuickPoll, after: QuickPoll) -> None:
+        old_options = set(before.options_by_number.values())
+        new_options = set(after.options_by_number.values())
+        removals = Removals(self._sql)
+        for option in new_options - old_options:
+            removals.undo(Removal.of_part(RemovalKind.POLL_OPTION, after.id, option))
+        # An option that has given way to a new one may only have been corrected.
+        is_reworded = REMOVED_OPTION not in after.options and bool(new_options - old_options)
+        for option in () if is_reworded else old_options - new_options:
+            removals.note(Removal.of_part(RemovalKind.POLL_OPTION, after.id, option))
 
     def _purge_removed_options(self, poll: QuickPoll) -> None:
         # A removed option keeps its number, but is missing from `options_by_number`.

@@ -1,32 +1,52 @@
-"""Finds hidden and withdrawn texts and removed files, which must not reappear after a restore or upgrade."""
+"""Finds what was hidden, withdrawn or deleted, and must not reappear after a restore or upgrade."""
 
 from collections.abc import Collection
 
-from sqlalchemy import Text, cast, exists, null, or_, select, update
+from sqlalchemy import Text, cast, delete, exists, null, or_, select, update
 
-from bot.domain.high_water import Removal
+from bot.domain.high_water import Removal, RemovalKind
 from bot.domain.keys import Key
 from store.schema.files import IS_REMOVED_FILE, files
-from store.schema.groups import IS_REMOVED_UPDATE, updates
+from store.schema.groups import IS_REMOVED_UPDATE, groups, updates
+from store.schema.meetings import IS_WITHDRAWN_ACTION, IS_WITHDRAWN_DECISION, actions, minutes
 from store.schema.outgoing import SUSPECT_DIGEST, UNKNOWN_DIGEST, deliveries, drawings, slots
-from store.schema.votes import IS_REMOVED_POLL, IS_REMOVED_REMARK, quick_polls, remarks
+from store.schema.record import removals
+from store.schema.votes import IS_REMOVED_POLL, IS_REMOVED_REMARK, poll_schedules, quick_polls, remarks
 from store.statements.subject import Subject
 
+_NOT_HIDDEN = null().label("hidden")
 _SELECT_REMOVED = {
-    Key.UPDATE: select(updates.c.id, updates.c.hidden).where(IS_REMOVED_UPDATE),
-    Key.REMARK: select(remarks.c.id, remarks.c.hidden).where(IS_REMOVED_REMARK),
-    Key.POLL: select(quick_polls.c.id, null().label("hidden")).where(IS_REMOVED_POLL),
-    Key.FILE: select(files.c.id, files.c.removal_reason.label("hidden")).where(IS_REMOVED_FILE),
+    RemovalKind.UPDATE: select(updates.c.id, updates.c.hidden).where(IS_REMOVED_UPDATE),
+    RemovalKind.REMARK: select(remarks.c.id, remarks.c.hidden).where(IS_REMOVED_REMARK),
+    RemovalKind.POLL: select(quick_polls.c.id, _NOT_HIDDEN).where(IS_REMOVED_POLL),
+    RemovalKind.FILE: select(files.c.id, files.c.removal_reason.label("hidden")).where(IS_REMOVED_FILE),
+    RemovalKind.ACTION: select(actions.c.id, _NOT_HIDDEN).where(IS_WITHDRAWN_ACTION),
+    RemovalKind.DECISION: select(minutes.c.id, _NOT_HIDDEN).where(IS_WITHDRAWN_DECISION),
+    RemovalKind.GROUP: select(groups.c.id, _NOT_HIDDEN).where(groups.c.private_since.is_not(None)),
+    RemovalKind.POLL_SCHEDULE: select(poll_schedules.c.id, poll_schedules.c.stopped_at.label("hidden")).where(
+        poll_schedules.c.stopped_at.is_not(None)
+    ),
 }
+"""The removals that their own rows show. The table `removals` has the others."""
+_SELECT_NOTED = select(removals)
 
 
 class Removals(Subject):
     def list_all(self) -> frozenset[Removal]:
-        return frozenset(
+        shown = (
             Removal(kind, row.id, is_hidden=bool(row.hidden))
             for kind, query in _SELECT_REMOVED.items()
             for row in self._sql.execute(query)
         )
+        noted = (Removal(row.kind, row.number) for row in self._sql.execute(_SELECT_NOTED))
+        return frozenset((*shown, *noted))
+
+    def note(self, removal: Removal) -> None:
+        """Stores a removal that leaves no other trace."""
+        self._sql.insert_if_new(removals, kind=removal.kind, number=removal.number)
+
+    def undo(self, removal: Removal) -> None:
+        self._sql.execute(delete(removals).filter_by(kind=removal.kind, number=removal.number))
 
     def mark_old_messages_for_edit(self, update_kinds: Collection[str], group_kinds: Collection[str]) -> None:
         """Queues a check of the sent messages that may still show a removed update or its replies.

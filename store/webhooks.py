@@ -15,8 +15,10 @@ from typing import Any
 
 from sqlalchemy import Select, bindparam, delete, func, select
 
+from bot.domain.high_water import Removal, RemovalKind
 from bot.domain.tools.webhooks import Webhook, WebhookTopic
 from bot.ports.webhooks import RecordEntry, WebhookCall
+from store.removals import Removals
 from store.schema.record import events
 from store.schema.tools import IS_WEBHOOK_EVENT, webhooks
 from store.schema.types import Instant
@@ -42,6 +44,7 @@ class Webhooks(Subject):
 
     def delete(self, webhook_id: int) -> None:
         self._sql.execute(delete(webhooks).where(webhooks.c.id == webhook_id))
+        Removals(self._sql).note(Removal(RemovalKind.WEBHOOK, webhook_id))
 
     def set_secret(self, webhook_id: int, secret: str) -> None:
         """Stores the same secret, encrypted with another key."""

@@ -1,10 +1,11 @@
 """Keeps the keys of sealed votes in a folder, and encrypts ballots with them.
 
 A sealed vote stores its choices encrypted, with a key of its own that is destroyed once the vote is over. The
-folder also has the key that signs the record, which is the community's log of events. All replicas share the
-folder. Backups must not contain it.
+folder also has the key that signs the record, which is the community's log of events, and the key for the
+hashes of erased people's addresses. All replicas share the folder. Backups must not contain it.
 """
 
+import hmac
 import os
 import re
 import secrets
@@ -19,6 +20,7 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from adapters.encryption.signer import Signer
 from adapters.files import write_private_file
+from bot.domain.spelling import fold_text
 from bot.ports.votes import KeyLost
 
 KEY_BYTES = 32
@@ -92,11 +94,22 @@ class KeyFolder:
 
     @cached_property
     def signer(self) -> Signer:
-        """The signer of the record. Its key is created when it is first needed."""
-        file = self._folder / "record.key"
+        """The signer of the record."""
+        return Signer(self._read_lasting_key("record.key"))
+
+    def hash_address(self, address: str) -> str:
+        return hmac.new(self._address_key, fold_text(address).encode(), "sha256").hexdigest()
+
+    @cached_property
+    def _address_key(self) -> bytes:
+        return self._read_lasting_key("addresses.key")
+
+    def _read_lasting_key(self, name: str) -> bytes:
+        """Returns a key that is never destroyed, and creates it when it is first needed."""
+        file = self._folder / name
         with suppress(FileExistsError):
             self._write_new_key(file)
-        return Signer(file.read_bytes())
+        return file.read_bytes()
 
     def list_votes(self) -> frozenset[int]:
         """Returns the ids of the votes that have a key."""

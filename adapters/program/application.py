@@ -34,7 +34,7 @@ from adapters.program.database import open_checked_store
 from adapters.program.hourly_backups import CHECK_INTERVAL_SECONDS, HourlyBackups
 from adapters.program.page_access import has_chat_with_pages, list_platforms_without_pages
 from adapters.program.readiness import Readiness
-from adapters.program.scheduler import Scheduler
+from adapters.program.scheduler import Scheduler, Step
 from adapters.program.server import RootApp
 from adapters.program.settings import Settings
 from adapters.text.catalogues import list_shipped_languages, load_localizers
@@ -139,7 +139,14 @@ async def open_application(
             find_refused=button_check.find_refused,
         )  # fmt: skip
         store.listen(web.notify_change)  # for the changes that other processes make
-        _repeat_background_work(scheduler, store, platforms, localizers, files, downloader)
+        _repeat_background_work(
+            scheduler,
+            store,
+            platforms,
+            partial(erase_due_people, store, key_folder, localizers),
+            files,
+            downloader,
+        )
         # The stage plays its story up to the visitor's arrival, or resumes a saved demo.
         if stage:
             await stack.enter_async_context(stage.running(jobs.tick))
@@ -200,11 +207,11 @@ def _repeat_background_work(
     scheduler: Scheduler,
     store: Store,
     platforms: Platforms,
-    localizers: Localizers,
+    erase_people: Step,
     files: DatabaseFiles,
     downloader: FileDownloader,
 ) -> None:
-    scheduler.repeat(partial(erase_due_people, store, localizers), is_irreversible=True)
+    scheduler.repeat(erase_people, is_irreversible=True)
     scheduler.repeat(platforms.refresh)
     scheduler.repeat(
         partial(client_secrets.check_logins, store, platforms.logins), client_secrets.LOGIN_CHECK_SECONDS

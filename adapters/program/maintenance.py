@@ -226,16 +226,17 @@ async def _import_list(
 
     The list is first checked in a read-only transaction, so that ballots wait only for the import itself.
     """
+    keys = KeyFolder(settings.keys_folder)
 
     def load(tx: Transaction) -> tuple[ParsedList, ImportPlan]:
-        parsed_list, plan = plan_list_import(tx, file.text, options)
+        parsed_list, plan = plan_list_import(tx, file.text, keys, options)
         organisation_import.apply_import_plan(tx, plan, actor_id=None)
         return parsed_list, plan
 
     async with open_checked_store(settings, Clock()) as opened_store:
         store = ViewedStore(opened_store, EVERYTHING)
         await store.run(lambda tx: _ensure_community(tx, settings))
-        parsed_list, plan = await store.read(lambda tx: plan_list_import(tx, file.text, options))
+        parsed_list, plan = await store.read(lambda tx: plan_list_import(tx, file.text, keys, options))
         if options.is_dry_run:
             return parsed_list, plan
         check_spelling(file, plan, options)

@@ -41,6 +41,7 @@ from bot.domain.spelling import fold_text, quote_text
 from bot.people.list_planning import plan_import
 from bot.people.organisation_import import list_role_names, parse_import_list
 from bot.ports import Transaction
+from bot.ports.votes import Seals
 
 _MAX_NAMES_SHOWN = 20
 _MAX_COLUMNS_SUGGESTED = 5
@@ -113,7 +114,9 @@ class _Override:
         return OptionsRefused([f"--{self.option} {quote_text(self.word)}: {reason}"])
 
 
-def plan_list_import(tx: Transaction, text: str, options: ListOptions) -> tuple[ParsedList, ImportPlan]:
+def plan_list_import(
+    tx: Transaction, text: str, seals: Seals, options: ListOptions
+) -> tuple[ParsedList, ImportPlan]:
     """Parses a list, and returns it with the plan of what importing it would change.
 
     Raises `ListRefused` or `OptionsRefused`.
@@ -129,7 +132,7 @@ def plan_list_import(tx: Transaction, text: str, options: ListOptions) -> tuple[
     _check_columns(overrides, parsed_list.columns)
     _check_statuses(options, parsed_list.status_column)
     _check_lines(overrides, parsed_list)
-    plan = plan_import(tx, parsed_list, load_localizers(), choices)
+    plan = plan_import(tx, parsed_list, load_localizers(), seals, choices)
     _check_same_names(overrides, plan)
     if plan.open_questions and options.stops_at_doubts:
         raise OptionsRefused([*_describe_similar_names(plan), _SIMILAR_NAMES_REMEDY])

@@ -8,21 +8,54 @@ would bring back.
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
+from enum import StrEnum
 from typing import NamedTuple
+
+from bot.domain.keys import join_key
+from bot.domain.spelling import hash_text
+
+PART_CODE_LENGTH = 8
+
+
+class RemovalKind(StrEnum):
+    """What a restore removes again. The values are stored."""
+
+    UPDATE = "update"
+    REMARK = "remark"
+    POLL = "poll"
+    FILE = "file"
+    ACTION = "action"
+    DECISION = "decision"
+    GUEST = "guest"
+    WEBHOOK = "webhook"
+    POLL_SCHEDULE = "poll-schedule"
+    GROUP = "group"
+    """The group was made private."""
+    POLL_OPTION = "poll-option"
+    """The number is the poll's."""
+    FEED = "feed"
+    """The link to a private calendar feed was revoked. The number is the member's."""
+    NAME = "name"
+    """A part of an erased member's name was removed from one passage. The number is the member's."""
 
 
 class Removal(NamedTuple):
-    """Identifies a text that was withdrawn or hidden.
+    """Identifies something that was withdrawn, hidden or deleted.
 
-    It does not contain the text itself, because marks are saved outside the database.
+    It does not contain any text, because marks are saved outside the database.
     """
 
     kind: str
-    """What kind of text it is, such as "update" or "remark"."""
+    """A `RemovalKind`. If only a part of the row was removed, a colon and that part's code follow."""
     number: int
     """The id of its row."""
-    is_hidden: bool
-    """True if the text was hidden, and False if it was withdrawn."""
+    is_hidden: bool = False
+    """True if somebody other than its author has hidden or stopped it."""
+
+    @classmethod
+    def of_part(cls, kind: RemovalKind, number: int, content: str) -> Removal:
+        """Identifies the removal of one part of a row, such as an option of a poll, by a short hash."""
+        return cls(join_key(kind, hash_text(f"{number} {content}")[:PART_CODE_LENGTH]), number)
 
 
 @dataclass(frozen=True, slots=True)

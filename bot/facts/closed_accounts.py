@@ -1,12 +1,13 @@
 """Queries about people whose account Slack or Teams has closed (RULES §2, Closed accounts).
 
 The secretaries are then asked whether the owner has left. If the owner stays, the account is "given up", and
-they count as somebody without it.
+they count as somebody without it. A club's secretaries get the same question about a long absence.
 """
 
 from bot.domain.people.account_changes import ChangeKind
 from bot.domain.people.delegations import build_personal_voter, organisation_unit
 from bot.domain.people.people import Identity, Member, UnreachableReason
+from bot.domain.people.retention import PersonalDataKind
 from bot.ports import Transaction
 
 
@@ -41,6 +42,15 @@ def list_possible_leavers(tx: Transaction) -> list[Member]:
         for member in members
         if member.organisation_id is not None and not _is_being_invited(tx, member)
     ]
+
+
+def list_long_absent(tx: Transaction) -> list[Member]:
+    """Returns a club's members who have not taken part for so long that anybody else would be erased."""
+    if not tx.community.is_club:
+        return []
+    since = tx.now - tx.community.keep[PersonalDataKind.PEOPLE]
+    absent = tx.people.list_by_ids(tx.retention.list_inactive(since, is_confirmed=True))
+    return [member for member in absent if not may_have_left(tx, member)]
 
 
 def can_still_sign_in(tx: Transaction, member_id: int) -> bool:

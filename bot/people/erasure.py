@@ -20,6 +20,7 @@ from bot.facts.minutes import schedule_minutes_indexing
 from bot.facts.own_data import list_stored_files
 from bot.facts.prompts import list_secretary_ids
 from bot.files.expiry import expire_files
+from bot.groups.expiry import expire_withdrawn_updates
 from bot.people.cards.own_data import ErasurePlanned
 from bot.people.cards.own_files import FilesLeftBehind
 from bot.people.leaving import is_last_secretary, leave_organisation, refuse_last_secretary
@@ -27,6 +28,7 @@ from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.people import Mention
 from bot.ports.timers import TimerKind
+from bot.ports.votes import Seals
 
 BATCH_SIZE = 1000
 """How many rows are erased in one transaction, so that ballots do not have to wait."""
@@ -97,7 +99,7 @@ def _has_returned(tx: Transaction, member_id: int) -> bool:
     erasure = tx.erasures.get(member_id)
     if erasure is None or erasure.asked_by is not None:
         return False
-    return member_id not in tx.retention.list_inactive(since=erasure.asked_at)
+    return member_id not in _list_erasable(tx, since=erasure.asked_at)
 
 
 def list_due_member_ids(tx: Transaction) -> list[int]:
@@ -120,6 +122,12 @@ def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], lo
         tx.log.append(
             "entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, erased_numbers))}
         )
+
+
+def remember_addresses(tx: Transaction, member_id: int, seals: Seals) -> None:
+    """Stores keyed hashes of a member's email addresses, so that no import brings the member back."""
+    for address in tx.erasures.list_addresses_of(member_id):
+        tx.erasures.remember_address(seals.hash_address(address))
 
 
 def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> None:
@@ -171,7 +179,10 @@ def erase_expired(tx: Transaction) -> None:
     tx.channel_people.prune_left_out()
     has_more_rows = tx.retention.prune(tx.community.keep, BATCH_SIZE)
     has_more_files = expire_files(tx)
-    if has_more_rows or has_more_files:
+    has_more_updates = expire_withdrawn_updates(tx)
+    if tx.name_reviews.delete_expired():
+        tx.drawings.note_retraction()  # the secretaries' messages quote the name
+    if has_more_rows or has_more_files or has_more_updates:
         next_run_at = tx.now
     else:
         _schedule_erasure_of_inactive(tx)
@@ -180,10 +191,17 @@ def erase_expired(tx: Transaction) -> None:
 
 
 def _schedule_erasure_of_inactive(tx: Transaction) -> None:
-    retention_period = tx.community.keep[PersonalDataKind.PEOPLE]
-    for member_id in tx.retention.list_inactive(since=tx.now - retention_period):
+    for erasure in tx.erasures.list_pending() if tx.community.is_club else ():
+        if _has_returned(tx, erasure.member_id):  # for example, a secretary has made them a member again
+            cancel_erasure(tx, tx.people.member(erasure.member_id), actor_id=None)
+    for member_id in _list_erasable(tx, since=tx.now - tx.community.keep[PersonalDataKind.PEOPLE]):
         if tx.erasures.get(member_id) is None:
             schedule_erasure(tx, tx.people.member(member_id), requester_id=None, delay=INACTIVITY_NOTICE)
+
+
+def _list_erasable(tx: Transaction, since: datetime) -> Sequence[int]:
+    """Returns the inactive people, except a club's members: only a secretary can say that one has left."""
+    return tx.retention.list_inactive(since, is_confirmed=False if tx.community.is_club else None)
 
 
 def forecast_erasures(tx: Transaction, until: datetime) -> ErasureForecast:

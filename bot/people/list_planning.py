@@ -20,6 +20,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 
+from bot.domain.community import OrganisationRow
 from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE_KINDS, Group, Role
 from bot.domain.people.delegations import Rank
 from bot.domain.people.list_choices import (
@@ -44,18 +45,20 @@ from bot.people.list_differences import StoredOrganisations, compare_organisatio
 from bot.people.listed_people import PeopleIndex, matches_name
 from bot.phrases import Localizers
 from bot.ports import Transaction
+from bot.ports.votes import Seals
 
 MAX_NEW_GROUPS = 300
 """The limit for one list. More new groups than this mean that the column holds something else."""
 _SKIPPED = phrase("skipped")
+_ERASED = phrase("the data of the person with this email address has been erased")
 _RANKS = {rank.value: rank for rank in Rank}
 
 
 def plan_import(
-    tx: Transaction, parsed_list: ParsedList, localizers: Localizers, choices: Choices
+    tx: Transaction, parsed_list: ParsedList, localizers: Localizers, seals: Seals, choices: Choices
 ) -> ImportPlan:
     """Returns what importing the list would add and skip. `choices` are the secretariat's answers so far."""
-    planner = _ImportPlanner(tx, localizers, dict(choices))
+    planner = _ImportPlanner(tx, localizers, seals, dict(choices))
     for note in parsed_list.notes:
         for line in (note.line, *note.also):  # `also` has further lines with the same problem
             planner.add_note(line, note.what, note.remedy)
@@ -82,11 +85,17 @@ def index_organisations(tx: Transaction) -> dict[str, Organisation]:
 class _ImportPlanner:
     """Fills `plan` step by step: first the organisations, then the people with their roles."""
 
-    def __init__(self, tx: Transaction, localizers: Localizers, choices: Mapping[str, str]) -> None:
+    def __init__(
+        self, tx: Transaction, localizers: Localizers, seals: Seals, choices: Mapping[str, str]
+    ) -> None:
         self.plan = ImportPlan()
         self._tx = tx
         self._localizers = localizers
         self._choices = choices
+        self._seals = seals
+        self._erased_hashes = tx.erasures.list_address_hashes()
+        # The people who are skipped because they were erased, as (folded name, organisation).
+        self._erased_people: set[tuple[str, str]] = set()
         self._stored_organisations = index_organisations(tx)
         # The name of the organisation that each folded name on the list means.
         self._organisation_names: dict[str, str] = {}
@@ -161,11 +170,24 @@ class _ImportPlanner:
                 self._mentioned[name] = stored
             elif name == row.name:  # otherwise the row means a new organisation from an earlier row
                 parent = self._find_parent(line, row.parent, name)
-                self.plan.new_organisations.append(replace(row, parent=parent))
+                self.plan.new_organisations.append(
+                    self._drop_erased_delegate(line, replace(row, parent=parent))
+                )
         self.plan.ended = [name for name, stored in self._mentioned.items() if stored.unlisted]
         self.plan.known_count = len(self._mentioned) - len(self.plan.ended)
         for note in self._compare_organisations(parsed_list):
             self.plan.notes.add(note)
+
+    def _drop_erased_delegate(self, line: int, row: OrganisationRow) -> OrganisationRow:
+        if not self._was_erased(row.mail) or self._people.find_by_email(row.mail, row.name):
+            return row
+        self.add_note(line, _ERASED, phrase("the organisation will be added without this delegate"))
+        return replace(row, delegate="", mail="")
+
+    def _was_erased(self, address: str) -> bool:
+        return (
+            bool(address and self._erased_hashes) and self._seals.hash_address(address) in self._erased_hashes
+        )
 
     def _compare_organisations(self, parsed_list: ParsedList) -> Iterator[Problem]:
         """Yields the differences between each row and the stored or new organisation that it means."""
@@ -338,6 +360,9 @@ class _ImportPlanner:
         if not line.name:
             self.add_note(line.line, phrase("a group or role is listed without a person"))
             return None
+        if self._means_erased_person(line, organisation):
+            self.add_note(line.line, _ERASED, phrase("skipped; you can still invite this person by hand"))
+            return None
         line = self._resolve_shared_email(line, organisation)
         matches = self._people.list_matches(line.name, line.mail, organisation)
         if not matches:
@@ -355,6 +380,20 @@ class _ImportPlanner:
         for note in compare_person(self._tx, line, entry):
             self.plan.notes.add(note)
         return entry
+
+    def _means_erased_person(self, line: PersonLine, organisation: str) -> bool:
+        """Whether a line would bring back somebody who was erased, and has not been invited again since.
+
+        Their further lines may have no address. Those are matched after the line that has one.
+        """
+        person = fold_text(line.name), organisation
+        if not (self._was_erased(line.mail) if line.mail else person in self._erased_people):
+            return False
+        owner = self._people.find_by_email(line.mail, organisation)
+        if (owner and matches_name(owner, line)) or self._people.list_stored_by_name(line.name, organisation):
+            return False
+        self._erased_people.add(person)
+        return True
 
     def _find_chosen(self, line: PersonLine, organisation: str) -> list[PlannedPerson]:
         """Returns the stored people whom this line's name means, according to the secretariat."""

@@ -91,6 +91,9 @@ class Seals(Protocol):
     def destroy(self, vote_id: int) -> None:
         """Destroys the vote's key, if there is one."""
 
+    def hash_address(self, address: str) -> str:
+        """Returns a keyed hash of an email address. That key is also kept outside the database."""
+
 
 @dataclass(frozen=True, slots=True)
 class ElectionVote:

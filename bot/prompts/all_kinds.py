@@ -81,6 +81,7 @@ from bot.people.cards.enquiries import EnquiryAnswered, EnquiryReceived
 from bot.people.cards.handover import OrganisationHandover
 from bot.people.cards.leaving import AccountDetached, ActionOwnerLeft, PersonLeft
 from bot.people.cards.lookalikes import AccountsKeptApart, SamePersonSuspected
+from bot.people.cards.name_reviews import NameLeftBehind
 from bot.people.cards.offices import OfficeChanged
 from bot.people.cards.own_data import ErasurePlanned
 from bot.people.cards.own_files import FilesLeftBehind
@@ -229,6 +230,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     MinutesCommented,
     MinutesCorrected,
     MinutesStepDue,
+    NameLeftBehind,
     NewerVersionPublished,
     UpdateRequested,
     NomineeAnswered,

@@ -24,7 +24,7 @@ from store.schema import metadata
 
 BASELINE_REVISION = "0020"
 """The schema of Plenary 0.1.0; the first migration creates all of it."""
-HEAD_REVISION = "0111"
+HEAD_REVISION = "0113"
 """The newest migration; a test compares it with the folder."""
 REVISION_TABLE = Table(
     "alembic_version",

@@ -69,6 +69,8 @@ INVENTORY: Mapping[str, TableInventory] = {
     "codes": _erased_with_member(PersonalDataKind.PEOPLE, words="payload", codes="hash kind"),
     "looks": _erased_with_member(PersonalDataKind.PEOPLE),
     "erasures": TableInventory(PersonalDataKind.PEOPLE),
+    "erased_addresses": TableInventory(codes="hash"),
+    "name_reviews": TableInventory(PersonalDataKind.PEOPLE, words="words", codes="subjects"),
     "claims": _erased_with_member(PersonalDataKind.ROLES, words="hints"),
     "community_roles": _erased_with_member(PersonalDataKind.ROLES, codes="role"),
     "delegations": TableInventory(PersonalDataKind.ROLES, words="reference", codes="rank"),
@@ -213,6 +215,7 @@ INVENTORY: Mapping[str, TableInventory] = {
     "tree": TableInventory(codes="hashes key"),
     "witnesses": TableInventory(codes="root key"),
     "epochs": TableInventory(),
+    "removals": TableInventory(codes="kind"),
     "backup_status": TableInventory(codes="failure"),
 }
 

@@ -372,6 +372,9 @@ minutes = table(
 - `represented` is how many more had a proxy there. `counts_represented` says whether they count as present.
 """
 
+IS_WITHDRAWN_DECISION = text("text = '' AND kind = 'decision'")
+partial_index("ix_minutes_removed", minutes.c.id, where=IS_WITHDRAWN_DECISION)
+
 
 minute_versions = table(
     "minute_versions",
@@ -449,6 +452,9 @@ actions = table(
 
 `item_id` is the agenda item during which it was assigned, and `call_id` the call from which it has come.
 """
+
+IS_WITHDRAWN_ACTION = text("withdrawn_at IS NOT NULL")
+partial_index("ix_actions_removed", actions.c.id, where=IS_WITHDRAWN_ACTION)
 
 day_organisations = table(
     "day_organisations",

@@ -81,6 +81,7 @@ members = table(
     Column("wants_fewer", Flag),
     Column("has_stopped_mail", Flag),
     Column("wants_invitations", Flag),
+    optional_instant_column("vouched_at"),
     never_reuse_ids=True,
 )
 """People.
@@ -92,6 +93,7 @@ members = table(
 - `wants_fewer` says that they only get messages that need an action from them.
 - `has_stopped_mail` says that they get no email except the links and codes that they request.
 - `wants_invitations` says whether they want calendar invitations. It is NULL if they have not chosen.
+- `vouched_at` is when a secretary last said that they are still a member, although they seemed gone.
 """
 
 community_roles = table(
@@ -382,6 +384,21 @@ erasures = table(
     optional_instant_column("done_at"),
 )
 """Scheduled and finished erasures. `asked_by` is NULL if the member was inactive for too long."""
+
+erased_addresses = table("erased_addresses", Column("hash", Text, primary_key=True), without_rowid=True)
+"""Hashes of the email addresses of erased people, which an import skips. Their key is in the keys folder."""
+
+name_reviews = table(
+    "name_reviews",
+    Column("member_id", Id, ForeignKey("members.id"), primary_key=True, autoincrement=False),
+    Column("words", Json, nullable=False),
+    Column("subjects", Json, nullable=False),
+    instant_column("at"),
+)
+"""The texts that still contain a part of an erased member's name, until a secretary has reviewed them.
+
+`words` are those parts, such as the first name. `subjects` are the keys of the texts, such as "update:12".
+"""
 
 
 reads = table(

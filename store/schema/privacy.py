@@ -190,8 +190,8 @@ HIDDEN_ROWS: Mapping[Table, IsHidden] = {
 _COMMON_TABLES_BY_REASON = {
     "It is about people, organisations or the installation, and belongs to no group.": """
         account_changes account_limits channel_members claims codes community community_roles conversations
-        delegations enquiries feeds identities installations left_out_accounts mailboxes members organisations
-        reads rosters senders successions tenants tokens webhooks
+        delegations enquiries feeds identities installations left_out_accounts mailboxes members name_reviews
+        organisations reads rosters senders successions tenants tokens webhooks
     """,
     "Every member sees a group's name, purpose, people and outputs.": """
         access_changes group_steps groups mandate_drafts mandates memberships output_versions outputs
@@ -206,8 +206,8 @@ _COMMON_TABLES_BY_REASON = {
         calendar_entries deliveries drawings questions requests update_drafts
     """,
     "It has only keys, hashes and states, and no text that anybody wrote.": """
-        backup_status file_reservations routine_holds routine_notices slots timers token_posts tree witnesses
-        writes
+        backup_status erased_addresses file_reservations removals routine_holds routine_notices slots timers
+        token_posts tree witnesses writes
     """,
     "A row can only be found through a gated row: a file, or an event.": "file_downloads quotes",
 }

@@ -129,3 +129,12 @@ backup_status = table(
 
 `next_at` is when a replica may begin the next backup.
 """
+
+
+removals = table(
+    "removals",
+    Column("kind", Text, primary_key=True),
+    Column("number", Id, primary_key=True, autoincrement=False),
+    without_rowid=True,
+)
+"""The removals that leave no other trace, so that a restore can repeat them; see `Removal`."""

@@ -31,7 +31,9 @@ def club(tmp_path: Path) -> Iterator[Club]:
 
 def plan(office: Office, text: str) -> ImportPlan:
     localizers = load_localizers()
-    return office.do(lambda tx: plan_import(tx, parse_import_list(tx, text, localizers), localizers, ()))
+    return office.do(
+        lambda tx: plan_import(tx, parse_import_list(tx, text, localizers), localizers, office.seals, ())
+    )
 
 
 def list_noted(planned: ImportPlan) -> set[int]:
@@ -187,4 +189,8 @@ def test_a_first_name_next_to_a_surname_is_no_organisation(staffed: Office) -> N
 
 def test_a_similar_name_stops_the_operator_at_a_terminal(staffed: Office) -> None:
     with pytest.raises(OptionsRefused, match="is similar to"):
-        staffed.do(lambda tx: plan_list_import(tx, "Blue Ridge Releif,ngo", ListOptions(has_terminal=True)))
+        staffed.do(
+            lambda tx: plan_list_import(
+                tx, "Blue Ridge Releif,ngo", staffed.seals, ListOptions(has_terminal=True)
+            )
+        )

@@ -159,6 +159,11 @@ class World:
         self.tx.erasures.erase(self.ben.id, "Former member")
         return self.ben.id
 
+    def leave_name(self) -> int:
+        update = self.tx.updates.add(self.group.id, self.ana.id, self.home.id, "Thanks, Quexley!", None)
+        self.tx.name_reviews.add(self.ben.id, ["Quexley"], [f"update:{update.id}"])
+        return self.ben.id
+
     def remark(self, hidden: str = "") -> tuple[int, str]:
         """Somebody finds a question unclear. With a reason, the secretariat hides the remark."""
         number = self.vote(VoteState.OPEN)
@@ -641,5 +646,6 @@ HAPPENS: Mapping[str, Callable[[World], int | tuple[int, str]]] = {
     "account-ended": lambda w: w.home.id,
     "to-be-forgotten": World.forgetting,
     "files-left": World.leave_file,
+    "name-left": World.leave_name,
 }
 """Makes the event for each kind happen and returns its subject, for some with the stored data."""

@@ -115,7 +115,15 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         },
         "my data": {"-": Row((), EVERYONE)},
         "who read": {"-": Row((), EVERYONE)},
-        "left-files": {"-": Row((str(world.members["person"]),), frozenset({"secretary"}))},
+        **{
+            name: {"-": Row((str(world.members["person"]), *more), frozenset({"secretary"}))}
+            for name, *more in (
+                ("left-files",),
+                ("left-names",),
+                ("keep-names",),
+                ("remove-name", "5d41402a"),
+            )
+        },
         **{
             verb: {
                 "own": Row((), EVERYONE),

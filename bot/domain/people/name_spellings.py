@@ -14,7 +14,8 @@ import json
 import re
 import unicodedata
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from copy import copy
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import pairwise
@@ -56,10 +57,19 @@ _MARKS = "*_\0"
 """The formatting marks of an outline, and `RUN_SEPARATOR`."""
 _TRAILING_REMARK = re.compile(r"\s+[(\[][^()\[\]]*[)\]]$")
 """A remark in brackets at the end of a name, as in “José Díaz (ICRC)”."""
-_JSON_STRING = re.compile(r'(?P<text_key>"text": ?)?(?P<literal>"(?:[^"\\]|\\.)*+")')
-"""A JSON string with its quotation marks. If it is the value of the key "text", it is a run."""
+_JSON_STRING = re.compile(
+    r'(?:(?P<text_key>"text": ?)|(?P<class_key>"is": ?))?(?P<literal>"(?:[^"\\]|\\.)*+")'
+)
+"""A JSON string with its quotation marks.
+
+If it is the value of the key "text", it is a run. The value of "is" names a class, such as "Strong".
+"""
 _IDENTIFIER = re.compile(r"[a-z0-9_:.-]+")
 """A value such as "vote-opened" or "vote:12"."""
+
+_PASSAGE = re.compile(r"[^\n\0]+")
+MIN_LOWER_CASE_NAME_LENGTH = 5
+MAX_PARTICLE_LENGTH = 3
 
 Span = tuple[int, int]
 
@@ -113,7 +123,7 @@ class NameMatcher:
 
     def _replace_in_json(self, text: str, label: str) -> str:
         """Rewrites only the strings that contain the name."""
-        strings = list(_JSON_STRING.finditer(text))
+        strings = [string for string in _JSON_STRING.finditer(text) if not string["class_key"]]
         old_values: list[str] = [json.loads(string["literal"]) for string in strings]
         new_values = [self._replace_in_json_value(value, label) for value in old_values]
 
@@ -186,6 +196,76 @@ class NameMatcher:
             )
             if not overlaps_namesake:
                 yield start, end
+
+
+class NamePartMatcher(NameMatcher):
+    """Finds single words of a name, such as the first name, which may also mean somebody else.
+
+    A person has to decide that, so the words are only replaced in one passage at a time. A passage is a line
+    of a text. `others` are the names of other people and of organisations, in which nothing matches.
+    """
+
+    def __init__(self, parts: Sequence[str], others: Iterable[str]) -> None:
+        super().__init__((), (), ())
+        self._words = [_list_words(part) for part in parts]
+        self._own_patterns = [_compile_name(part) for part in parts]
+        self._other_patterns = [_compile_name(name) for name in others if self._may_be_in(name)]
+        self._is_chosen: Callable[[str], bool] = lambda _passage: True
+
+    def list_passages(self, text: str) -> list[str]:
+        """Returns the passages that contain one of the words."""
+        passages: dict[str, None] = {}
+
+        def collect(passage: str) -> bool:
+            passages[passage] = None
+            return False
+
+        self._choose(collect).replace(text, "")
+        return list(passages)
+
+    def limit_to(self, passage: str) -> NamePartMatcher:
+        """Returns a matcher that leaves all other passages alone."""
+        return self._choose(passage.__eq__)
+
+    def split_passage(self, passage: str) -> list[str]:
+        """Returns the pieces of a passage. Every second one is a match, and the first one is none."""
+        outline = _build_outline(passage)
+        edges = [0]
+        for start, end in self._find_spans(outline):
+            edges += outline.spans[start][0], outline.spans[end - 1][1]
+        return [passage[start:end] for start, end in pairwise([*edges, len(passage)])]
+
+    def _choose(self, is_chosen: Callable[[str], bool]) -> NamePartMatcher:
+        matcher = copy(self)
+        matcher._is_chosen = is_chosen  # noqa: SLF001 - its own class
+        return matcher
+
+    def _replace_in_plain_text(self, text: str, label: str) -> str:
+        def replace_in_passage(passage: re.Match[str]) -> str:
+            replaced = super(NamePartMatcher, self)._replace_in_plain_text(passage[0], label)
+            return replaced if replaced != passage[0] and self._is_chosen(passage[0]) else passage[0]
+
+        return _PASSAGE.sub(replace_in_passage, text)
+
+    def _find_spans(self, outline: _Outline) -> Iterator[Span]:
+        """Leaves out short words in lower case, because “will” and “may” are hardly ever names."""
+        for start, end in super()._find_spans(outline):
+            first_letter = outline.text[outline.spans[start][0]]
+            if end - start >= MIN_LOWER_CASE_NAME_LENGTH or not first_letter.islower():
+                yield start, end
+
+
+def list_name_parts(names: Iterable[str]) -> list[str]:
+    """Returns the words of these names that may identify a person: no initials, “Dr.”, “van” or addresses."""
+    parts: dict[tuple[str, ...], str] = {}
+    for name in sorted(names):
+        words = _TRAILING_REMARK.sub("", name).replace(",", " ").split()
+        for word in words:
+            is_particle = word.islower() and len(word) <= MAX_PARTICLE_LENGTH and not name.islower()
+            has_letters = sum(map(str.isalpha, word)) > 1
+            if has_letters and not is_particle and not word.endswith(".") and "@" not in word:
+                parts.setdefault(tuple(_list_words(word)), word)
+    return list(parts.values())
 
 
 class NameListMatcher:

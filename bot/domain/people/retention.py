@@ -46,6 +46,9 @@ The other kinds belong to the community's permanent record. They stay, without t
 MIN_RETENTION = timedelta(days=90)
 """The shortest period allowed, because a vote can be open or challenged for weeks."""
 
+WITHDRAWN_RETENTION = timedelta(days=30)
+"""How long the text of a withdrawn update or reply is kept."""
+
 FULL_EXPORT_SUBJECT = "community"
 """In the log of exports, this stands for all votes. Other entries name one "vote:12" or "meeting:3"."""
 

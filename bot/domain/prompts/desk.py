@@ -28,6 +28,7 @@ class TaskKind(Enum):
     CLOSED = "somebody with a closed account may have left"
     BACKUPS = "backups fail, or one is too old"
     UNREACHED = "people who act for others hear nothing from us"
+    NAMES = "texts may still name somebody who was erased"
     ENQUIRIES = "messages to the secretariat wait for a reply"
     PROPOSALS = "proposed agenda items wait for an answer"
     VERSIONS = "a vote waits on a version that has been replaced"
@@ -40,6 +41,7 @@ class TaskKind(Enum):
     ROLES = "nobody holds a role"
     ACTIONS = "actions are late"
     TOOLS = "other tools hear nothing more, or cannot read much longer"
+    GONE = "members have not taken part for years"
     GROUP = "there is no group"
     CALENDAR = "no meeting is planned"
 
@@ -51,6 +53,7 @@ RESPONSE_TIMES: Mapping[TaskKind, timedelta] = {
     TaskKind.CLOSED: timedelta(days=1),
     TaskKind.BACKUPS: timedelta(days=1),
     TaskKind.UNREACHED: timedelta(days=3),
+    TaskKind.NAMES: timedelta(days=3),
     TaskKind.ENQUIRIES: timedelta(days=3),
     TaskKind.VERSIONS: timedelta(days=3),
     TaskKind.REPORTS: timedelta(days=7),

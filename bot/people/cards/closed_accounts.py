@@ -68,6 +68,13 @@ def render_desk_entry(
     )
 
 
+def render_absence_entry(tx: Transaction, person: Member, l10n: Localizer) -> tuple[Element, ...]:
+    """Renders the desk's entry about a club's member who has not taken part for years."""
+    keep_button = l10n.button("No, still a member", "keep-member", f"#{person.id}")
+    question = l10n.paragraph(Strong(_format_question(tx, person, l10n)))
+    return question, Actions((*_has_left_buttons(tx, person, l10n), keep_button))
+
+
 def _has_left_buttons(
     tx: Transaction, person: Member, l10n: Localizer, style: Style = Style.NORMAL
 ) -> tuple[Button, ...]:

@@ -2,7 +2,8 @@
 
 When Slack or Teams closes an account, Plenary asks the secretaries whether its owner has left. This command
 is the answer “No, still a member”. Plenary then *gives up* the closed account, which means that it records
-that the person stays a member without it.
+that the person stays a member without it. In a club, the command also answers that question about
+somebody who has not taken part for years.
 """
 
 from dataclasses import replace
@@ -16,25 +17,25 @@ from bot.domain.people.mail import check_email_address
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.closed_accounts import can_still_sign_in, list_closed_accounts
+from bot.facts.closed_accounts import can_still_sign_in, list_closed_accounts, list_long_absent
 from bot.people.commands.invitations import invite_member
 from bot.requests import Reply
 
 router = Router()
 
 
-def _require_closed_account(ctx: Context) -> None:
+def _require_open_question(ctx: Context) -> None:
     person = ctx.person()
     if person.organisation_id is None:
         raise Refusal("{person} has left.", person=person.name).offer("Invite a person", "invite")
-    if not list_closed_accounts(ctx.tx, person.id):
-        raise Refusal("{person} does not have a closed account.", person=person.name, remedy="Nothing to do.")
+    if not list_closed_accounts(ctx.tx, person.id) and person not in list_long_absent(ctx.tx):
+        raise Refusal("{person} is still a member.", person=person.name, remedy="Nothing to do.")
 
 
 @router.command(
     "keep-member",
     Action.ADMINISTER,
-    summary="Keep someone as a member even though their account is closed",
+    summary="Keep someone as a member although they seem to have left",
     example="keep-member ana@example.org",
     params=(
         replace(PERSON_PARAM, key=True),
@@ -42,15 +43,17 @@ def _require_closed_account(ctx: Context) -> None:
     ),
     title="Invite by email",
     submit="Invite",
-    requires=_require_closed_account,
+    requires=_require_open_question,
     hidden=True,
     never_asks=True,
 )
 def keep_person(ctx: Context) -> Reply:
-    """Keeps the person as a member. It proposes an invitation, unless they can still sign in another way."""
+    """Keeps the person as a member. It proposes an invitation, if a closed account has locked them out."""
     person = ctx.person()
     ctx.tx.organisations.lock(expect(person.organisation_id))  # guards against a double press
-    if can_still_sign_in(ctx.tx, person.id):
+    is_only_absent = not ctx.text("mail") and person in list_long_absent(ctx.tx)
+    ctx.tx.retention.vouch_for(person.id)
+    if is_only_absent or can_still_sign_in(ctx.tx, person.id):
         return _keep_without_invitation(ctx, person)
     ctx.propose(ctx.l10n.words("Invite {person}?", person=person.name), yes=ctx.l10n.words("Invite"))
     address = check_email_address(ctx.text("mail")) if ctx.text("mail") else ""

@@ -18,6 +18,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.groups.mandates import RENEWAL_LEAD_TIME
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member, UnreachableReason
+from bot.domain.people.retention import PersonalDataKind
 from bot.domain.profiles import Body
 from bot.domain.prompts.desk import (
     DEFAULT_RESPONSE_TIME,
@@ -31,7 +32,7 @@ from bot.domain.votes.votes import Vote, VoteState, can_be_resumed
 from bot.elections.cards.tasks import list_seat_tasks
 from bot.facts import votes as facts
 from bot.facts.client_secrets import list_expiring_secrets
-from bot.facts.closed_accounts import list_possible_leavers
+from bot.facts.closed_accounts import list_long_absent, list_possible_leavers
 from bot.facts.groups import list_outdated_groups, list_vacant_roles
 from bot.facts.lookalikes import list_pairs
 from bot.facts.meetings import read_meeting
@@ -45,6 +46,7 @@ from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.people.cards import claims, closed_accounts, lookalikes, unreachable, workspaces
 from bot.people.cards.account_changes import describe_proposal, withdraw_button
 from bot.people.cards.backups import describe_backup_concern
+from bot.people.cards.name_reviews import has_hits
 from bot.people.unreachable import list_unreachable
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -86,6 +88,8 @@ def list_secretariat_tasks(tx: Transaction, l10n: Localizer, *, can_send_email: 
         lambda: _list_lookalikes(tx, l10n),
         lambda: _list_proposals(tx, l10n),
         lambda: _list_closed_accounts(tx, l10n, can_send_email=can_send_email),
+        lambda: _list_long_absent(tx, l10n),
+        lambda: _list_name_reviews(tx, l10n),
         lambda: _list_broken_connections(tx, l10n),
         lambda: _list_expiring_secrets(tx, l10n),
         lambda: _list_backup_concerns(tx, l10n),
@@ -274,6 +278,31 @@ def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, can_send_email: b
             for part in closed_accounts.render_desk_entry(tx, member, l10n, can_send_email=can_send_email)
         ]
         yield Task(TaskKind.CLOSED, title, more=(*entries, *l10n.count_more(len(people) - len(shown))))
+
+
+def _list_long_absent(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Yields a task for a club's members who seem gone. Plenary never erases a member by itself."""
+    if people := list_long_absent(tx):
+        title = l10n.count_words(
+            "{count} member seems to be gone", "{count} members seem to be gone", len(people)
+        )
+        since = tx.now - tx.community.keep[PersonalDataKind.PEOPLE]
+        about = l10n.say(
+            "No use of Plenary, attendance or vote has been recorded since {day}.", day=since.date()
+        )
+        shown = people[: unreachable.MAX_PEOPLE_NAMED]
+        entries = [
+            part for member in shown for part in closed_accounts.render_absence_entry(tx, member, l10n)
+        ]
+        yield Task(TaskKind.GONE, title, about, more=(*entries, *l10n.count_more(len(people) - len(shown))))
+
+
+def _list_name_reviews(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Yields a task for the oldest erasure that has left a part of the name in texts."""
+    member_ids = (member_id for member_id in tx.name_reviews.list_member_ids() if has_hits(tx, member_id))
+    if member_id := next(member_ids, None):
+        button = l10n.button("Review texts", "left-names", str(member_id))
+        yield Task(TaskKind.NAMES, l10n.words("Some texts may still name a former member"), buttons=(button,))
 
 
 def _list_broken_connections(tx: Transaction, l10n: Localizer) -> Iterator[Task]:

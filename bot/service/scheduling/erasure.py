@@ -4,14 +4,16 @@ from collections.abc import Sequence
 from functools import partial
 
 from bot.people import erasure
+from bot.people.name_reviews import NameSearch, open_name_review, search_name_parts
 from bot.phrases import Localizers
-from bot.ports import Store
+from bot.ports import Store, Transaction
 from bot.ports.people import Mention
 from bot.ports.viewed_store import ViewedStore
 from bot.ports.viewers import EVERYTHING
+from bot.ports.votes import Seals
 
 
-async def erase_due_people(store: Store, localizers: Localizers) -> None:
+async def erase_due_people(store: Store, seals: Seals, localizers: Localizers) -> None:
     """Erases each member who is due.
 
     It first removes the member's name from other people's texts (`mentions`), one batch at a time. This has
@@ -35,4 +37,15 @@ async def erase_due_people(store: Store, localizers: Localizers) -> None:
             await store.run(
                 partial(erasure.remove_name, member_id=member_id, mentions=mentions, localizers=localizers)
             )
-        await store.run(partial(erasure.erase_member, member_id=member_id, localizers=localizers))
+        search = await store.read(partial(search_name_parts, member_id=member_id))
+        await store.run(
+            partial(_finish_erasure, member_id=member_id, search=search, seals=seals, localizers=localizers)
+        )
+
+
+def _finish_erasure(
+    tx: Transaction, member_id: int, search: NameSearch, seals: Seals, localizers: Localizers
+) -> None:
+    erasure.remember_addresses(tx, member_id, seals)
+    erasure.erase_member(tx, member_id, localizers)
+    open_name_review(tx, member_id, search)

@@ -27,12 +27,14 @@ def write_list(lines: str) -> str:
 
 
 def read_names(club: Office, lines: str) -> list[str]:
-    _, plan = club.do(lambda tx: plan_list_import(tx, write_list(lines), ListOptions()))
+    _, plan = club.do(lambda tx: plan_list_import(tx, write_list(lines), club.seals, ListOptions()))
     return [entry.name for entry in plan.people]
 
 
 def describe(club: Office, lines: str, roles: Sequence[str] = ()) -> str:
-    listed, plan = club.do(lambda tx: plan_list_import(tx, write_list(lines), ListOptions(roles=roles)))
+    listed, plan = club.do(
+        lambda tx: plan_list_import(tx, write_list(lines), club.seals, ListOptions(roles=roles))
+    )
     return "\n".join(describe_plan("list.csv", listed, plan, is_done=True))
 
 
@@ -213,6 +215,6 @@ def test_the_command_names_a_guessed_encoding_even_if_it_refuses_the_list(
 def test_leaving_out_the_statuses_does_not_change_the_names(club: Office) -> None:
     text = "Name;Vorname;Status\nQuill;Ada;Aktiv\nMarsh;Bo;Passiv"
 
-    _, plan = club.do(lambda tx: plan_list_import(tx, text, ListOptions(columns=["Status=none"])))
+    _, plan = club.do(lambda tx: plan_list_import(tx, text, club.seals, ListOptions(columns=["Status=none"])))
 
     assert [entry.name for entry in plan.people] == FULL
