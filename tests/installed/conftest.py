@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.installed.server import InstalledServer
+from tests.rigs.finding import find_in
 from tests.rigs.server import ROOT
 from tests.scenarios.town import Town, csv, found_town, settings, stand_ins
 
@@ -18,36 +19,34 @@ def run(*command: str | Path, **variables: str | Path) -> None:
     subprocess.run(command, env=environment, check=True)
 
 
-def install_from_git(commit: str, folder: Path) -> None:
-    """With pipx and pip, as in the README."""
+def run_pipx(folder: Path, *arguments: str | Path) -> None:
     run(sys.executable, "-m", "venv", "--without-pip", folder / "tools")
     run(ROOT / "requirements" / "install", folder / "tools", "pipx")
     run(
         folder / "tools" / "bin" / "pipx",
-        "install",
-        f"git+{ROOT.as_uri()}@{commit}",
+        *arguments,
         PIPX_HOME=folder / "pipx",
         PIPX_BIN_DIR=folder / "bin",
         PIPX_MAN_DIR=folder / "man",
+        UV_TOOL_DIR=folder / "uv",
+        UV_TOOL_BIN_DIR=folder / "bin",
     )
 
 
+def install_from_git(commit: str, folder: Path) -> None:
+    """With the README's line, which uses uv."""
+    line = find_in((ROOT / "README.md").read_text("utf-8"), r"(?m)^pipx (.*) git\+URL")
+    run_pipx(folder, *line.split(), f"git+{ROOT.as_uri()}@{commit}")
+
+
 def install_from_wheel(commit: str, folder: Path) -> None:
-    """With uv."""
+    """With pipx and pip."""
     uv = Path(sys.executable).with_name("uv")
     source = folder / "source.tar.gz"
     run("git", "-C", ROOT, "archive", "--prefix=source/", "--output", source, commit)
     run(uv, "build", "--wheel", "--out-dir", folder, source)
     (wheel,) = folder.glob("*.whl")
-    run(
-        uv,
-        "tool",
-        "install",
-        f"--python={sys.executable}",
-        wheel,
-        UV_TOOL_DIR=folder / "uv",
-        UV_TOOL_BIN_DIR=folder / "bin",
-    )
+    run_pipx(folder, "install", wheel)
 
 
 @pytest.fixture(scope="session", params=[install_from_git, install_from_wheel])

@@ -22,7 +22,7 @@ FOREIGN = re.compile(r".{0,60}(?:organi[sz]a[tc]i|d[eé]l[eé]g|\bmandat).{0,40}
 PAGES = ("/", "/chat", "/me", "/groups", "/groups/woodwork", "/people", "/meetings", "/votes/2", "/decisions")
 CHANNEL = "C0WOOD001"
 OUTSIDE_THE_CHAT = (
-    "pipx install",
+    "install Plenary",
     "plenary setup, with its questions",
     "create the app",
     "install it and copy its tokens",
