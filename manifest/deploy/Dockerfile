@@ -26,6 +26,6 @@ USER 10001
 WORKDIR /var/lib/plenary
 ENV PLENARY_DATA=/var/lib/plenary PLENARY_KEYS=/var/lib/plenary-keys PLENARY_METRICS=0.0.0.0:9464
 EXPOSE 3978 9464
-# After SIGTERM, Plenary needs up to a minute to stop: see docs/deployment.md.
+# After SIGTERM, Plenary needs up to a minute to stop.
 ENTRYPOINT ["/opt/plenary/bin/plenary"]
 CMD ["serve", "--host", "0.0.0.0"]

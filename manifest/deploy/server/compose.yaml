@@ -22,7 +22,7 @@ services:
     environment:
       # This overrides `url` in plenary.toml.
       PLENARY_URL: https://${DOMAIN:?write a line such as DOMAIN=plenary.example.org into the file .env}
-      # Caddy's address can change, so Plenary trusts X-Forwarded-For from any address. Never publish a port here.
+      # Caddy's address can change, so Plenary trusts X-Forwarded-For from any address. Never publish port 3978.
       FORWARDED_ALLOW_IPS: "*"
       # The setup prints this as the next step.
       SETUP_START_COMMAND: docker compose up -d
