@@ -272,8 +272,13 @@ class Errands:
         if who.rstrip("0123456789") not in _ROLES:
             raise NoChoice
         (person,) = self._choose(errand, who, sitting.dice)
+        return self._describe(person, part)
+
+    def _describe(self, person: Person, part: str) -> str:
         if part == "invitation":
             return f"{'' if self._is_club() else f'“{person.organisation}” '}{person.name}"
+        if part == "surname":
+            return person.name.split()[-1]
         if part == "id":
             return f"#{self._world.find_member_id(person)}"
         if part == "unit":

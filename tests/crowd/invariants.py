@@ -21,7 +21,7 @@ from adapters.web.render import FORM_WITH_FILES_PATH
 from bot.domain.profiles import Secrecy
 from bot.domain.prompts.daytime import find_next_within_hours
 from bot.domain.votes.stamps import parse_vote_number
-from bot.facts.votes import read_vote
+from bot.facts.votes import list_units_without_ballot, read_vote
 from bot.home.grammar import NOUNS, Verb
 from bot.notifications.options import Timing
 from bot.prompts.kinds import ASKING_REMINDERS, KINDS_BY_NAME, load_notification
@@ -423,6 +423,18 @@ def whoever_must_vote_is_asked(judge: Judge) -> Found:
             {f"{one.platform}{', only in a channel' if one.only_channel else ''}" for one in people}
         )
         yield f"voter not asked: {'; '.join(ways)}", f"Vote {vote}: {[one.name for one in people]}"
+
+
+@invariant(9, AT_PAUSE)
+def an_outage_decides_no_vote(judge: Judge) -> Found:
+    """A vote that is counted late must belong to a meeting, be a straw poll, or have had its extension."""
+    late = """SELECT id FROM votes WHERE meeting_id IS NULL AND closed_at > closes_at AND NOT EXISTS
+        (SELECT 1 FROM steps WHERE vote_id = votes.id AND kind = 'extended' AND member_id IS NULL)"""
+    for (vote_id,) in judge.world.query(late):
+        vote = judge.world.read(partial(read_vote, vote_id=vote_id))
+        missing = judge.world.read(partial(list_units_without_ballot, vote=vote))
+        if vote.was_counted_late and missing and not vote.rule.straw:
+            yield "closed in an outage", f"Vote {vote_id} lacks {[unit.name for unit in missing]}"
 
 
 @invariant(9, ON_ACT)

@@ -104,6 +104,16 @@ def leave_vote_open(lead: Sitting) -> None:
     lead.crowd.world.pass_time(lead.crowd.world.now + timedelta(days=3, hours=1))
 
 
+def miss_deadline(lead: Sitting) -> None:
+    leave_vote_open(lead)
+    lead.crowd.world.now += timedelta(days=9)
+    lead.crowd.world.rest()
+
+
+def close_in_outage(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr("bot.votes.closing.needs_outage_extension", lambda *_: False)
+
+
 def hold_vote(lead: Sitting) -> None:
     assert lead.agree(lead.type("motion woodwork “Buy a lathe?” closes in 3d")).facts
     assert lead.agree(lead.type("open 1")).facts
@@ -379,6 +389,7 @@ FAULTS: list[tuple[int, Scene, Fault]] = [
     (8, hold_vote, show_no_turnout),
     (8, record_decision, assume_agreement),
     (8, vote_as_guest, bar_nobody),
+    (9, miss_deadline, close_in_outage),
     (9, leave_vote_open, plan_no_prompt),
     (9, wait_for_meeting, remind_late),
     (9, remove_treasurer, tell_nobody_of_leaving),
