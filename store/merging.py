@@ -46,6 +46,7 @@ from store.schema.people import (
     identities,
     mailboxes,
     members,
+    name_reviews,
     organisations,
 )
 from store.schema.votes import muted_polls, quick_answers
@@ -72,6 +73,7 @@ ONE_ROW_RULES: Mapping[Column[Any], OneRow] = {
     # An erasure that nobody has asked for is due to inactivity, and lapses when the person returns.
     erasures.c.member_id: OneRow(beats=lambda _row, other: other.c.asked_by.is_(None)),
     feeds.c.member_id: OneRow(),
+    name_reviews.c.member_id: OneRow(),
     mailboxes.c.member_id: OneRow(),
     muted_calls.c.member_id: OneRow(("group_id",)),
     muted_news.c.member_id: OneRow(("group_id",)),

@@ -18,7 +18,7 @@ from bot.domain.backups import BackupFailure, BackupStatus
 from bot.people.cards.backups import warn_about_backups
 from bot.ports import Store, Transaction
 from bot.ports.viewed_store import ViewedStore
-from bot.ports.viewers import EVERYTHING
+from bot.ports.viewers import COMMON
 from store import read_origin_id
 
 BACKUP_MINUTE = 10
@@ -37,7 +37,7 @@ class HourlyBackups:
     """The scheduler repeats `round`. Of several replicas, the first to claim a backup writes it."""
 
     def __init__(self, store: Store, settings: Settings, folder: Path, clock: Clock) -> None:
-        self._store = ViewedStore(store, EVERYTHING)
+        self._store = ViewedStore(store, COMMON)
         self._settings = settings
         self._folder = folder
         self._clock = clock

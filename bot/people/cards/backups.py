@@ -53,7 +53,7 @@ def describe_backup_concern(
         risk = l10n.text(
             "A backup from {at} is still on the server. It keeps names that were erased since.", at=since
         )
-        remedy = l10n.text("Ask the operator to delete it. The command “plenary doctor” names the file.")
+        remedy = l10n.text("Ask the operator to delete it.")
         return l10n.words("A backup is more than 30 days old"), (risk, remedy)
     status = tx.backups.get_status()
     if status.newest_at:
@@ -65,7 +65,7 @@ def describe_backup_concern(
     if status.failure is BackupFailure.NO_ROOM:
         remedy = l10n.text("The server’s disk is nearly full. Ask the operator to free up space.")
     else:
-        remedy = l10n.text("Ask the operator to run “plenary doctor” on the server.")
+        remedy = l10n.text("Ask the operator to check the server.")
     if concern is BackupConcern.MISSING:
         return l10n.words("There has been no backup for more than two days"), (risk, remedy)
     return l10n.words("Plenary cannot write its backup"), (risk, remedy)

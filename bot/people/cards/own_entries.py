@@ -21,7 +21,7 @@ _TABLES_BY_LABEL = {
     gettext_noop("Calendar subscription"): "feeds",
     gettext_noop("Sign-in or invitation code"): "codes",
     gettext_noop("Last visit"): "looks",
-    gettext_noop("Erasure request"): "erasures",
+    gettext_noop("Erasure request"): "erasures name_reviews",
     gettext_noop("Reminders turned off"): "muted_news muted_calls muted_polls",
     gettext_noop("Request to join"): "claims wishes",
     gettext_noop("Role"): "community_roles memberships day_people",

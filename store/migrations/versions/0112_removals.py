@@ -17,7 +17,8 @@ def upgrade() -> None:
         sqlite_strict=True,
         sqlite_with_rowid=False,
     )
-    op.execute("INSERT INTO removals (kind, number) SELECT 'guest', id FROM guests WHERE name = ''")
+    erased_guests = "INSERT INTO removals (kind, number) SELECT 'guest', id FROM guests WHERE name = ''"
+    op.get_bind().execute(sa.text(erased_guests))
     for table, condition in (
         ("minutes", "text = '' AND kind = 'decision'"),
         ("actions", "withdrawn_at IS NOT NULL"),
