@@ -11,8 +11,8 @@ from bot.domain.groups.outputs import Output
 from bot.domain.votes.votes import VoteState
 from bot.facts.vote_files import list_vote_files
 from bot.facts.votes import read_vote
-from bot.groups.removals import reapply_removals
 from bot.requests import Reply
+from bot.service.removals import reapply_removals
 from bot.views import Card
 from store.schema.record import events
 from tests.crowd.screens import read_view

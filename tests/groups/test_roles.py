@@ -144,8 +144,7 @@ def test_the_record_verifies_after_a_voter_has_become_an_observer(club: Club) ->
     for name in ("kim", "sam"):
         club.says(name, "vote 1 yes")
     club.does("jo", "role woodwork kim as observer")
-    club.now += timedelta(weeks=3)
-    club.fire()
+    club.pass_time(timedelta(weeks=3))
     club.ticks()
 
     signer = club.seals.signer

@@ -184,6 +184,7 @@ def test_the_migration_finds_the_facts_of_minutes_that_go_round(minuted: HeldMee
         tx.minutes.set_facts(1, ())
         connection = tx.minutes._sql._connection
         connection.exec_driver_sql("DROP TABLE minuted_facts")
+        connection.exec_driver_sql("DROP INDEX ix_actions_removed")
         connection.exec_driver_sql("ALTER TABLE actions DROP COLUMN withdrawn_at")
         with Operations.context(MigrationContext.configure(connection)):
             runpy.run_path(str(migration))["upgrade"]()

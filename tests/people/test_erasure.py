@@ -154,8 +154,8 @@ def test_a_vote_says_why_its_code_has_changed(office: Office) -> None:
     about_her = office.open_motion("Ida Berg", "training “Does Cleo Novak lead the workshop?”")
     other = office.open_motion("Ida Berg", "training “Buy tents?”")
 
+    office.pass_time(timedelta(days=8))
     _erase(office, "Cleo Novak")
-    office.fire()
 
     assert "A name was erased" in office.says("Bo Lind", f"result {about_her}")
     assert "A name was erased" in office.says("Bo Lind", f"vote {about_her}")

@@ -152,6 +152,7 @@ def list_columns() -> Iterator[Column[Any]]:
             "conversations",
             "mailboxes",
             "channel_members",
+            "name_reviews",
             "archive",
         ):
             yield from (table.c[name] for name in (*holding.own.split(), *holding.words.split()))

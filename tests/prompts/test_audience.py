@@ -302,8 +302,7 @@ def test_somebody_who_votes_before_being_asked_hears_the_result(office: Office) 
     room.office.add_voting_lead("eva")
     room.office.open_motion("lead", "training “Buy chairs?”")
     room.office.chats("eva", "vote 1 yes")
-    room.office.now += timedelta(days=8)
-    room.office.fire()
+    room.office.pass_time(timedelta(days=8))
 
     assert ("result", "eva") in {(kind, name) for kind, name, _ in room.office.do(deliver)}
 

@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
-from functools import partial
 from pathlib import Path
 
 from tests.released import scene
@@ -18,7 +17,7 @@ from tests.rigs.waiting import until
 from tests.scenarios import town
 from tests.scenarios.people import Person
 from tests.scenarios.teams_person import TeamsPerson
-from tests.scenarios.waiting import until_done
+from tests.scenarios.waiting import list_deadlines, until_done
 from tests.standins.mail import MailHost, MailServerHere
 from tests.standins.slack import FakeSlack
 from tests.standins.teams import FakeTeams
@@ -47,7 +46,14 @@ class Opened:
     people: dict[str, Person]
 
     def __post_init__(self) -> None:
-        self.stage = Stage(self.people, partial(clock, self.server.folder))
+        self.stage = Stage(self.people, self.pass_time)
+
+    def pass_time(self, until: datetime) -> None:
+        """Stops at the deadlines of votes, because a jump would be an outage."""
+        for deadline in list_deadlines(self.server.database_url, until):
+            clock(self.server.folder, deadline)
+            self.settle(is_drawn=False)
+        clock(self.server.folder, until)
 
     def settle(self, *, is_drawn: bool = True) -> None:
         """Waits until the server has done all that is due by its own clock."""

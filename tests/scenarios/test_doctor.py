@@ -108,7 +108,7 @@ def test_a_club_on_a_laptop_is_well_and_only_its_secretary_gets_a_message(
     with bot:
         sol = meet(slack, "USOL", "Sol")
         ana = meet(slack, "UANA", "Ana")
-        assert bot.run("doctor") == (0, "All is well.\n")
+        assert bot.run("doctor") == (0, "Everything works.\nAutomatic backups are off (PLENARY_BACKUPS).\n")
         assert not any(TEST_MESSAGE in text for text in sol.reads())
 
         code, said = try_while(bot, lambda: (told(sol, TEST_MESSAGE), sol.presses(BUTTON)))
@@ -120,6 +120,7 @@ def test_a_club_on_a_laptop_is_well_and_only_its_secretary_gets_a_message(
                 "✓ Slack accepts the token, and it has all the required permissions.",
                 "✓ Slack accepts the app token for Socket Mode.",
                 "✓ Sent Sol a message in Slack. The button press was received.",
+                "– Automatic backups are off (PLENARY_BACKUPS).",
             ],
         )
         assert not any(TEST_MESSAGE in text for text in ana.reads())

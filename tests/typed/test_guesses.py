@@ -175,8 +175,7 @@ def test_a_question_gets_an_answer_and_no_button_to_it(stage: Stage, line: str, 
 
 def test_a_question_about_a_decision_of_a_group_finds_it(prepared: Office) -> None:
     prepared.says("delegate", "vote 1 yes")
-    prepared.now += timedelta(days=9)
-    prepared.fire()
+    prepared.pass_time(timedelta(days=9))
 
     assert "Adopt the new charter?" in prepared.says("lead", "what did we decide about the charter")
 

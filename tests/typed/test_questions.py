@@ -32,8 +32,7 @@ def team(tmp_path: Path) -> Iterator[Office]:
 def two_votes(team: Office) -> Office:
     """Vote 1 has passed, and vote 2 is open."""
     team.says("Lea", f"vote {team.open_motion('Lea', f'training “{OARS}”')} yes")
-    team.now += timedelta(days=8)
-    team.fire()
+    team.pass_time(timedelta(days=8))
     team.open_motion("Lea", f"training “{FEE}”")
     return team
 

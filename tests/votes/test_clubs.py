@@ -193,7 +193,7 @@ def test_only_the_author_gets_another_message_about_a_vote_without_a_result(club
     Club.member(club, "Sue", "secretary")
     club.does("Sam", "motion meeting “Buy a bandsaw?”")
     club.does("Sam", "open 1")
-    club.now += timedelta(days=6)
+    club.pass_time(timedelta(days=6))
 
     assert read(club).result is Result.NO_QUORUM
     told = club.do(lambda tx: tx.deliveries.list_about(("no-result",), 1))

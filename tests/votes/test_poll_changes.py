@@ -8,8 +8,8 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.high_water import Removal
 from bot.domain.votes.quick_polls import QuickPoll
-from bot.groups.removals import reapply_removals
 from bot.requests import Reply
+from bot.service.removals import reapply_removals
 from bot.views import OptionRows
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub

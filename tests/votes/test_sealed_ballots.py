@@ -136,7 +136,7 @@ def test_the_doctor_says_that_the_key_of_an_open_vote_is_gone(tmp_path: Path, da
         assert trouble.what.startswith("The key for encrypted vote 1 is missing")
         assert "before 2026-09-06" in trouble.remedy
 
-        scene.now += timedelta(days=6)
+        scene.now = get_vote(scene, 1).closes_at
         scene.ticks()
         assert "key-lost" not in {trouble.code for trouble in scene.troubles()}
 
@@ -152,7 +152,7 @@ def test_a_close_that_cannot_read_its_key_waits_for_it_and_keeps_no_other_waitin
                 scene.sends(f"delegate-{voter}", "vote", str(number), RANKINGS[0])
         key.rename(tmp_path / "away")
         key.mkdir()
-        scene.now += timedelta(days=6)
+        scene.now = get_vote(scene, 2).closes_at
         scene.ticks()
         assert [get_vote(scene, number).state for number in (1, 2)] == [VoteState.OPEN, VoteState.CLOSED]
 

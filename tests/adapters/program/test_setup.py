@@ -142,6 +142,7 @@ def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path
     assert settings(tmp_path) == {
         "file_quota": "500",
         "data": f"{tmp_path}/data",
+        "keys": f"{tmp_path}/data-keys",
         "community": "steering",
         "secretaries": ["sol@example.org"],
         "url": "http://127.0.0.1:3978",

@@ -116,7 +116,7 @@ def sized_site(
         else:
             meeting = site.run(lambda tx: tx.meetings.current_or_next())
             assert meeting is not None
-            site.clock.advance_to(meeting.starts_at + timedelta(minutes=10))
+            site.pass_time(meeting.starts_at + timedelta(minutes=10))
             site.run(lambda tx: crowd(tx, KeyFolder(file.with_name("keys"))))
             site.wait(site.jobs.tick())
             yield SizedSite(size, site, READER)
