@@ -1,8 +1,10 @@
 """Checks the backups for `plenary doctor`, and keeps Plenary from starting afresh after a loss."""
 
+import os
 import shlex
 from collections.abc import Iterator
 from datetime import datetime, timedelta
+from pathlib import Path
 
 from adapters.program.backup_rotation import BackupFile, list_backups
 from adapters.program.settings import Settings
@@ -80,8 +82,12 @@ def check_backups(
     if folder is None:
         yield Problem(BACKUPS_NOTE_CODE, "backups", "Automatic backups are off (PLENARY_BACKUPS).", remedy="")
         return
-    newest_first = (backup for backup in reversed(list_backups(folder)) if backup.made_at <= now)
-    newest = next((backup for backup in newest_first if backup.read_origin_id() == origin_id), None)
+    backups = [backup for backup in list_backups(folder) if backup.made_at <= now]
+    newest_by_origin = {backup.read_origin_id(): backup for backup in backups}
+    newest = newest_by_origin.pop(origin_id, None)
+    for other in (backup for other_id, backup in newest_by_origin.items() if other_id):
+        what = f"{other.path} is a backup of another database."
+        yield Problem(BACKUPS_NOTE_CODE, str(other.path), what, "If you have lost that one, restore it.")
     if newest:
         age = now - newest.made_at
         what = f"The newest backup is {_format_age(age)} old: {newest.path}."
@@ -89,12 +95,22 @@ def check_backups(
         age = database_age
         what = f"There is no backup of this database in {folder} yet."
     remedy = _REMEDIES_BY_FAILURE[status.failure]
-    if status.failure:
+    # On PostgreSQL, the data folder may not exist before the first start.
+    if isinstance(settings.backups, Path) and not _is_usable_folder(folder):
+        remedy = "Create it for Plenary's user, or correct PLENARY_BACKUPS."
+        yield Problem("no-backup", "backups", f"Plenary cannot write backups to {folder}.", remedy)
+    elif status.failure:
         yield Problem("no-backup", "backups", f"The last backup has failed. {what}", remedy)
     elif age > MAX_TIME_WITHOUT_BACKUP:
         yield Problem("no-backup", "backups", what, remedy)
     else:
         yield Problem(BACKUPS_NOTE_CODE, "backups", what, "" if newest else remedy)
+
+
+def _is_usable_folder(folder: Path) -> bool:
+    """Whether Plenary can write to the folder, or can create it."""
+    existing = folder if folder.exists() else folder.parent
+    return existing.is_dir() and os.access(existing, os.W_OK)
 
 
 def _format_age(age: timedelta) -> str:

@@ -12,6 +12,7 @@ from contextlib import asynccontextmanager
 from adapters.clock import Clock
 from adapters.formats import community
 from adapters.program import highwater
+from adapters.program.backup_checks import refuse_lost_database
 from adapters.program.settings import Settings
 from bot.ports import Store, Transaction
 from bot.ports.viewed_store import viewed_by
@@ -38,12 +39,15 @@ async def open_checked_store(
 ) -> AsyncIterator[Store]:
     """Opens and migrates the store, and closes it at the end of the block.
 
-    Raises `BackupNotRestored` for a backup, unless `is_restoring`. An older copy of the database is treated
-    like a restored backup. While the store is open, its highest ids are saved regularly in the keys folder.
+    Unless `is_restoring`, it raises `BackupNotRestored` for a backup, and `DatabaseLost` instead of replacing
+    a lost database with an empty one. An older copy of the database is treated like a restored backup.
 
-    The demo neither checks nor saves these ids, because its messages go nowhere and its story needs fixed
-    ids. Its store is `inline`: it runs all work at once, without threads.
+    While the store is open, its highest ids are saved regularly in the keys folder. The demo neither checks
+    nor saves these ids, because its messages go nowhere and its story needs fixed ids. Its store is
+    `inline`: it runs all work at once, without threads.
     """
+    if not (is_restoring or is_demo):
+        refuse_lost_database(settings)
     settings.data.mkdir(mode=0o700, parents=True, exist_ok=True)
     store = open_store(
         settings.database, parse=community.read_stored_community, clock=clock.apply_offset, inline=is_demo

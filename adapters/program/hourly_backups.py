@@ -19,7 +19,7 @@ from bot.people.cards.backups import warn_about_backups
 from bot.ports import Store, Transaction
 from bot.ports.viewed_store import ViewedStore
 from bot.ports.viewers import COMMON
-from store import read_origin_id
+from store import BackupRefused, DatabaseUnusable, read_origin_id
 
 BACKUP_MINUTE = 10
 CHECK_INTERVAL_SECONDS = 5.0
@@ -74,11 +74,14 @@ class HourlyBackups:
                 rotation = rotate_backups(url, self._folder, now, self._stop_if_interrupted)
                 log.info("backup written: %s", rotation.file)
                 newest_at = now
+        except (BackupRefused, DatabaseUnusable) as error:
+            log.error("the backup failed: %s", error)  # noqa: TRY400 - its message says what to do
+            failure = BackupFailure.NO_ROOM if isinstance(error, NoRoomForBackup) else BackupFailure.OTHER
         except _Interrupted:
             raise
-        except Exception as error:  # whatever the cause, the secretariat must learn that there is no backup
+        except Exception:  # whatever the cause, the secretariat must learn that there is no backup
             log.exception("the backup failed")
-            failure = BackupFailure.NO_ROOM if isinstance(error, NoRoomForBackup) else BackupFailure.OTHER
+            failure = BackupFailure.OTHER
         oldest_at = min((copy.made_at for copy in list_database_copies(self._settings)), default=None)
         failing_since = (previous.failing_since or now) if failure else None
         return BackupStatus(newest_at, oldest_at, failure, failing_since)

@@ -158,6 +158,20 @@ def test_doctor_reports_the_age_of_the_newest_backup(host: Host) -> None:
     assert "The newest backup is 25 minutes old" in findings["backups"].what
 
 
+def test_doctor_names_an_unusable_folder_and_the_backup_of_another_database(
+    host: Host, tmp_path: Path
+) -> None:
+    backup = host.back_up_by_hand(datetime.now(UTC))
+    (tmp_path / "new").mkdir()
+    with Makers(tmp_path / "new") as other:
+        other.does("Sam", "invite Maud")
+        host.settings = Settings(data=tmp_path, database_url=other.url)
+        assert host.diagnose()["backups"].what == f"{backup} is a backup of another database."
+
+        host.settings = Settings(data=tmp_path, database_url=other.url, backups=backup / "x")
+        assert "cannot write backups" in host.diagnose()["no-backup"].what
+
+
 @pytest.mark.parametrize("loss", ["missing", "no bytes", "no content", "garbage"])
 def test_a_lost_database_is_refused_with_the_newest_good_backup(
     host: Host, tmp_path: Path, loss: str
