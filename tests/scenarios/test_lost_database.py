@@ -82,8 +82,9 @@ def test_it_refuses_to_start_and_its_line_brings_the_last_hour_back(
     work_until_killed(server, other_replicas, server.cli("setup", "--yes", *options))
     destroy_database(tmp_path, url)
 
-    code, refusal = server.run("serve", "--port", str(server.port))
-    assert code == 2, refusal
+    for command in (("setup", "--yes", *options), ("migrate",), ("serve", "--port", str(server.port))):
+        code, refusal = server.run(*command)
+        assert code == 2, refusal
     server.cli(*shlex.split(find_in(refusal, r"(?m)^plenary (restore .*)$")))
     invitation = server.cli("invite-secretary", SECRETARY)
 
@@ -91,3 +92,25 @@ def test_it_refuses_to_start_and_its_line_brings_the_last_hour_back(
         sam = sign_in(server, invitation, r"link (\w+-\w+)")
         assert "Sings" in sam.says("show choir")
         assert "Rehearsal" not in sam.says("updates choir")
+
+
+def test_nothing_is_acknowledged_once_the_file_is_deleted(forker: Forker, tmp_path: Path) -> None:
+    server = build_server(forker, tmp_path, "")
+    set_clock(tmp_path, hours=1, minute=1)
+    said = server.cli(
+        "setup",
+        "--yes",
+        "--name=Riverside Makers",
+        "--members=people",
+        f"--secretary={SECRETARY}",
+        f"--url={server.url}",
+    )
+    with server:
+        sam = sign_in(server, said, r"code=([\w-]+)")
+
+        (tmp_path / "data" / "plenary.sqlite").unlink()
+
+        assert "could not be saved" in sam.says("away for 2 weeks")
+        until(lambda: server.status("/readyz") == 503)
+    assert "has been deleted or replaced" in server.log_text()
+    assert server.log_text().count("\n") < 20
