@@ -35,6 +35,7 @@ from bot.sending import RetryingStore, Sender
 from bot.service.all_commands import all_commands
 from bot.service.dispatch import Dispatcher
 from bot.service.messages.button_check import ButtonCheck
+from bot.service.scheduling.erasure import erase_due_people
 from bot.service.scheduling.jobs import ScheduledJobs
 
 PLACEHOLDER_URL = "https://plenary.invalid"
@@ -87,6 +88,7 @@ async def chat(story: Story, folder: Path, screen: Screen, *, should_greet: bool
         )
 
         async def tick() -> None:
+            await erase_due_people(store, key_folder, localizers)
             await jobs.tick()
             progress.refresh()
 

@@ -270,3 +270,12 @@ def test_the_clubs_story_leads_from_a_poll_to_the_minutes(tmp_path: Path) -> Non
     assert re.search("Yes +█+░+ 8", club.after(":in general") + club.after(":wait 2 weeks"))
     assert "Selected: Priya Nair" in club.after(":wait 2 weeks")
     assert "The minutes of Members’ meeting October 2026 have been published" in club.after(":wait 2 weeks")
+
+
+def test_an_erasure_is_carried_out_when_its_week_is_over(tmp_path: Path) -> None:
+    script = ":as Sam\n/wg forget Maud Keane\n1\n:wait 8 days\n/wg people\n"
+
+    people = run_script(tmp_path, script, "club").after("/wg people")
+
+    assert "Priya Nair" in people
+    assert "Maud" not in people
