@@ -58,7 +58,7 @@ def wait(club: FileClub, hours: float) -> None:
 def test_withdrawing_or_hiding_deletes_the_files(club: FileClub, name: str, line: str) -> None:
     question = club.chats(name, line)
     assert "The attachments will be deleted." in read_view(question)
-    assert "will stay in the database" in read_view(question)
+    assert "from the database after 30 days" in read_view(question)
 
     club.chats(name, question.buttons[0])
     club.settle()

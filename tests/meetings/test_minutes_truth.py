@@ -123,7 +123,7 @@ def test_a_report_stays_in_published_minutes_and_the_question_says_so(
 ) -> None:
     (report,) = (one for one in minuted.office.do(lambda tx: tx.updates.list_reports(1)) if one.is_report)
     line = line.format(report.id)
-    assert "will stay in the database" in minuted.says(name, line)
+    assert "from the database after 30 days" in minuted.says(name, line)
     minuted.circulate()
     minuted.passes(days=10)
     minuted.office.confirms("clerk", "note 1 publish")

@@ -346,7 +346,8 @@ def _render_loss_warning(ctx: Context, update: Update) -> Element:
             "be changed. You cannot undo this."
         )
     warning = ctx.l10n.words(
-        "The text will be removed from messages and pages, but will stay in the database and in sent emails. "
+        "The text will be removed from messages and pages now, and from the database after 30 days. "
+        "It will stay in sent emails. "
         "You cannot undo this."
     )
     if any(count_files(ctx.tx, subject) for subject in list_thread_subjects(ctx.tx, update.id)):

@@ -9,7 +9,7 @@ from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Actions, Card, Element, Span, Strong, Style, Text
+from bot.views import Actions, Card, Element, Link, Span, Strong, Style, Text
 
 HITS_PER_PAGE = 5
 CONTEXT_LENGTH = 80
@@ -27,21 +27,24 @@ _SUBJECT_NAMES: dict[str, str] = {
     Key.OUTPUT: gettext_noop("Output {number}"),
     Key.FILE: gettext_noop("File {number}"),
 }
+_KINDS_WITH_PAGE = (Key.UPDATE, Key.MEETING, Key.VOTE, Key.POLL, Key.CALL, Key.OUTPUT)
 
 
 def has_hits(tx: Transaction, member_id: int) -> bool:
     return next(tx.name_reviews.iterate_hits(member_id), None) is not None
 
 
-def render_name_review(tx: Transaction, member_id: int, l10n: Localizer, skip: int = 0) -> Card:
+def render_name_review(tx: Transaction, member_id: int, l10n: Localizer, url: str, skip: int = 0) -> Card:
     """Renders one page of hits, without the first `skip`."""
     hits = list(islice(tx.name_reviews.iterate_hits(member_id), skip, skip + HITS_PER_PAGE + 1))
     if not hits:
         return l10n.card(l10n.words("There are no more texts to review for this former member"))
     body: list[Element] = []
     for position, hit in enumerate(hits[:HITS_PER_PAGE], skip + 1):
-        button = l10n.button("Remove name {number}", "remove-name", str(member_id), hit.code, number=position)
-        body += l10n.paragraph(f"{position}. ", *render_hit(hit, l10n).spans), Actions((button,))
+        button = l10n.button(
+            "Remove from text {number}", "remove-name", str(member_id), hit.code, number=position
+        )
+        body += l10n.paragraph(f"{position}. ", *render_hit(hit, l10n, url).spans), Actions((button,))
     more_button = l10n.button("More texts", "left-names", str(member_id), str(skip + HITS_PER_PAGE))
     return l10n.card(
         l10n.words("Some texts may still name a former member"),
@@ -56,7 +59,7 @@ def render_name_review(tx: Transaction, member_id: int, l10n: Localizer, skip: i
     )
 
 
-def render_hit(hit: NameHit, l10n: Localizer) -> Text:
+def render_hit(hit: NameHit, l10n: Localizer, url: str) -> Text:
     """Says where the passage is, and quotes it with the name in bold."""
     kind, number = split_key(hit.subject)
     before, *middle, after = hit.pieces
@@ -65,7 +68,8 @@ def render_hit(hit: NameHit, l10n: Localizer) -> Text:
         spans.append(_cut_middle(piece) if index % 2 else Strong(piece))
     spans.append(_cut_end(after))
     subject = l10n.words(_SUBJECT_NAMES[kind], number=int(number))
-    return l10n.paragraph(subject, " · ", *filter(None, spans))
+    link = Link(subject, f"{url}/{kind}s/{number}") if kind in _KINDS_WITH_PAGE else subject
+    return l10n.paragraph(link, " · ", *filter(None, spans))
 
 
 def _cut_beginning(text: str) -> str:
@@ -93,4 +97,4 @@ class NameLeftBehind(Notification):
         return self.render_expired(ctx) if has_hits(ctx.tx, self.member_id) else None
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_name_review(ctx.tx, self.member_id, ctx.l10n)
+        return render_name_review(ctx.tx, self.member_id, ctx.l10n, ctx.url)

@@ -131,6 +131,10 @@ def render_erasure_consequences(l10n: Localizer) -> Fields:
             l10n.words("the organisation’s votes, and contributions to groups and meetings"),
         ),
         (
+            l10n.words("Will be reviewed by the secretariat"),
+            l10n.words("texts that contain only the first or last name"),
+        ),
+        (
             l10n.words("Cannot be erased"),
             l10n.words(
                 "emails already sent, files saved by other people, replies in private chats, and "

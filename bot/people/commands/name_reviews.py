@@ -26,7 +26,7 @@ _MEMBER_PARAM = Param("member", Takes.NUMBER, "Person", key=True)
     params=(_MEMBER_PARAM, Param("skip", Takes.NUMBER, "Number", optional=True, key=True)),
 )
 def show_name_review(ctx: Context) -> Reply:
-    return Reply(render_name_review(ctx.tx, ctx.number("member"), ctx.l10n, ctx.number("skip")))
+    return Reply(render_name_review(ctx.tx, ctx.number("member"), ctx.l10n, ctx.url, ctx.number("skip")))
 
 
 def _find_hit(ctx: Context) -> NameHit:
@@ -52,7 +52,7 @@ def remove_name(ctx: Context) -> Reply:
     main_l10n = ctx.localizers(ctx.tx.community.languages[0])
     ctx.confirm(
         ctx.l10n.words("Remove the name from this text?"),
-        render_hit(hit, ctx.l10n),
+        render_hit(hit, ctx.l10n, ctx.url),
         ctx.muted(
             "The words in bold will be replaced with “{label}”. You cannot undo this.",
             label=main_l10n.words("Former member"),
@@ -62,7 +62,9 @@ def remove_name(ctx: Context) -> Reply:
     )
     remove_name_part(ctx.tx, hit, main_l10n, ctx.member.id)
     return Reply(
-        render_name_review(ctx.tx, hit.member_id, ctx.l10n).add_notes(ctx.muted("The name has been removed."))
+        render_name_review(ctx.tx, hit.member_id, ctx.l10n, ctx.url).add_notes(
+            ctx.muted("The name has been removed.")
+        )
     )
 
 
@@ -86,4 +88,4 @@ def keep_names(ctx: Context) -> Reply:
             yes=ctx.l10n.words("Keep texts"),
         )
     ctx.tx.name_reviews.close(member_id, subjects)
-    return Reply(render_name_review(ctx.tx, member_id, ctx.l10n))
+    return Reply(render_name_review(ctx.tx, member_id, ctx.l10n, ctx.url))
