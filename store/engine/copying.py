@@ -15,8 +15,8 @@ ProgressCallback = Callable[[int, int], None]
 """Is called with the number of rows or pages that have been copied, and their total."""
 
 ROWS_PER_BATCH = 1000
-FILE_CHUNKS_PER_BATCH = 16
-"""The batch size for `file_chunks`, whose rows are large."""
+FILE_CHUNKS_PER_BATCH = 4
+"""The batch size for `file_chunks`, whose rows are large. The server keeps the memory that a batch needs."""
 
 PAGES_PER_STEP = 2048
 """Pages to copy between two progress reports: 8 MB."""
