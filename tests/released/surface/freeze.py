@@ -29,6 +29,8 @@ PLENARY_URL=https://example.org/plenary
 PLENARY_URL=http://127.0.0.1:3978
 PLENARY_SECRET_KEY=unused PLENARY_WEBHOOK_HOSTS=tools.example.org,ci.example.org:8443
 PLENARY_FILE_QUOTA=500
+PLENARY_BACKUPS=/srv/backups
+PLENARY_BACKUPS=off
 PLENARY_BOARD=off
 PLENARY_BOARD=members
 PLENARY_BOARD=public
