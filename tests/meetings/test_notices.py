@@ -186,3 +186,15 @@ def test_a_draft_offers_the_later_meeting_and_stays_there_when_it_is_edited(club
 
     assert "Buy two lathes?" in club.reads("Ana", "agenda 2")
     assert "lathe" not in club.reads("Ana", "agenda 1")
+
+
+def test_an_empty_input_means_the_next_meeting_that_can_take_the_draft(tmp_path: Path) -> None:
+    with Makers(tmp_path) as club:
+        club.member("Chiara", "chair")
+        club.does("Chiara", "motion plenary “Shall we sell the tent?”")
+        club.go_to(club.meeting.starts_at - timedelta(hours=1))
+        assert "cannot be added to an agenda" in club.says("Chiara", "hand in 1")
+
+        answer = club.fills("Chiara", "hand in", {"vote": "1", "meeting": ""})
+
+        assert "agenda of Members’ meeting November 2026" in answer

@@ -359,7 +359,12 @@ _MEETING_PARAM = Param(
 
 
 def _find_other_meeting(ctx: Context, vote: Vote) -> Meeting | None:
-    """Returns the meeting that the request names, unless it is the draft's own. Refuses an unfit one."""
+    """Returns the meeting that the request names, unless it is the draft's own. Refuses an unfit one.
+
+    An empty input in the form means the next meeting, if the draft has none or that one's agenda is closed.
+    """
+    if ctx.request.args.fields and not ctx.text("meeting") and not may_add_to_agenda(ctx, vote):
+        return next(iter(list_other_meetings(ctx.tx, ctx.actor, vote)), None)
     if not ctx.text("meeting") or ctx.number("meeting") == vote.meeting_id:
         return None
     for meeting in list_other_meetings(ctx.tx, ctx.actor, vote):
