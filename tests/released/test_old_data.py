@@ -6,6 +6,8 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
+from sqlalchemy import NullPool, create_engine
+
 from bot.prompts.kinds import KINDS_BY_NAME
 from tests.released.mailed import Mailed, words_of
 from tests.released.opening import DATABASE, MINUTES, Opened
@@ -47,8 +49,10 @@ def test_the_upgrade_edits_no_message(community: Opened) -> None:
 
 def test_every_stored_notification_is_read_and_written_back_unchanged(upgraded: Opened) -> None:
     """Keys contain the stored data, so another format would send a reminder twice."""
-    with closing(sqlite3.connect(upgraded.server.folder / DATABASE)) as database:
-        rows = database.execute("SELECT kind, subject_id, unit FROM deliveries").fetchall()
+    with create_engine(upgraded.server.database_url, poolclass=NullPool).connect() as database:
+        rows = [
+            tuple(row) for row in database.exec_driver_sql("SELECT kind, subject_id, unit FROM deliveries")
+        ]
 
     assert rows
     assert [(kind, *KINDS_BY_NAME[kind].load(*stored).dump()) for kind, *stored in rows] == rows
