@@ -164,9 +164,9 @@ def test_a_backup_opens_no_ballot(town: Town, tmp_path: Path, request: pytest.Fi
     with backup(town, tmp_path, request) as server:
         evidence = seized(server.database_url, wal_file(server.database_url))
         assert links(evidence, made.secret) == []
-        town.later(days=6)
-        until(lambda: keys(town) == [])
-        with server:
+        with server:  # it runs at the deadline, or it would extend the vote
+            town.later(days=6)
+            until(lambda: keys(town) == [])
             voter = made.web[0]
             there = WebPerson(server.url, voter.name, voter.mail, jar=voter.jar)
             until(lambda: "key for this vote was lost" in there.says(f"vote {made.number}"))

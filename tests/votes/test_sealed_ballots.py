@@ -113,7 +113,7 @@ def test_no_ballot_can_be_told_before_or_after_the_close_by_who_holds_all_but_th
         assert len({len(str(text)) for text in sealed}) == 1
         assert scene.seals.list_votes() == {1}
 
-        scene.now += timedelta(days=6)
+        scene.now = get_vote(scene, 1).closes_at
         scene.ticks()
         after = scene.evidence(since)
         assert scene.seals.list_votes() == frozenset()
