@@ -119,9 +119,11 @@ _SOURCES = (
 class NameReviews(Subject):
     def search(self, words: Sequence[str], member_id: int) -> list[str]:
         """Returns the keys of all subjects whose texts contain one of these parts of a member's name."""
+        if not words:
+            return []
         matcher = self._build_matcher(words, member_id)
         subjects: dict[str, None] = {}
-        for source in _SOURCES if words else ():
+        for source in _SOURCES:
             table = source.column.table
             for mention in find_mentions_in_column(self._sql, matcher, source.column, source.is_readable):
                 is_row = (

@@ -108,7 +108,9 @@ class QuickPolls(Subject):
             removals.undo(Removal.of_part(RemovalKind.POLL_OPTION, after.id, option))
         # An option that has given way to a new one may only have been corrected.
         is_reworded = REMOVED_OPTION not in after.options and bool(new_options - old_options)
-        for option in () if is_reworded else old_options - new_options:
+        if is_reworded:
+            return
+        for option in old_options - new_options:
             removals.note(Removal.of_part(RemovalKind.POLL_OPTION, after.id, option))
 
     def _purge_removed_options(self, poll: QuickPoll) -> None:

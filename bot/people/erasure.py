@@ -190,10 +190,15 @@ def erase_expired(tx: Transaction) -> None:
     tx.timers.set(key=TimerKind.RETENTION, kind=TimerKind.RETENTION, subject_id=0, due_at=next_run_at)
 
 
-def _schedule_erasure_of_inactive(tx: Transaction) -> None:
-    for erasure in tx.erasures.list_pending() if tx.community.is_club else ():
+def _cancel_erasure_of_returned(tx: Transaction) -> None:
+    for erasure in tx.erasures.list_pending():
         if _has_returned(tx, erasure.member_id):  # for example, a secretary has made them a member again
             cancel_erasure(tx, tx.people.member(erasure.member_id), actor_id=None)
+
+
+def _schedule_erasure_of_inactive(tx: Transaction) -> None:
+    if tx.community.is_club:
+        _cancel_erasure_of_returned(tx)
     for member_id in _list_erasable(tx, since=tx.now - tx.community.keep[PersonalDataKind.PEOPLE]):
         if tx.erasures.get(member_id) is None:
             schedule_erasure(tx, tx.people.member(member_id), requester_id=None, delay=INACTIVITY_NOTICE)
