@@ -7,7 +7,7 @@ from sqlalchemy import Text, cast, delete, exists, null, or_, select, update
 from bot.domain.high_water import Removal, RemovalKind
 from bot.domain.keys import Key
 from store.schema.files import IS_REMOVED_FILE, files
-from store.schema.groups import IS_REMOVED_UPDATE, groups, updates
+from store.schema.groups import IS_REMOVED_UPDATE, groups, memberships, updates
 from store.schema.meetings import IS_WITHDRAWN_ACTION, IS_WITHDRAWN_DECISION, actions, minutes
 from store.schema.outgoing import SUSPECT_DIGEST, UNKNOWN_DIGEST, deliveries, drawings, slots
 from store.schema.record import removals
@@ -15,6 +15,12 @@ from store.schema.votes import IS_REMOVED_POLL, IS_REMOVED_REMARK, poll_schedule
 from store.statements.subject import Subject
 
 _NOT_HIDDEN = null().label("hidden")
+_OTHER_MEMBERSHIP = memberships.alias().c
+_IS_STILL_IN_GROUP = exists().where(
+    _OTHER_MEMBERSHIP.group_id == memberships.c.group_id,
+    _OTHER_MEMBERSHIP.member_id == memberships.c.member_id,
+    _OTHER_MEMBERSHIP.until.is_(None),
+)
 _SELECT_REMOVED = {
     RemovalKind.UPDATE: select(updates.c.id, updates.c.hidden).where(IS_REMOVED_UPDATE),
     RemovalKind.REMARK: select(remarks.c.id, remarks.c.hidden).where(IS_REMOVED_REMARK),
@@ -23,6 +29,9 @@ _SELECT_REMOVED = {
     RemovalKind.ACTION: select(actions.c.id, _NOT_HIDDEN).where(IS_WITHDRAWN_ACTION),
     RemovalKind.DECISION: select(minutes.c.id, _NOT_HIDDEN).where(IS_WITHDRAWN_DECISION),
     RemovalKind.GROUP: select(groups.c.id, _NOT_HIDDEN).where(groups.c.private_since.is_not(None)),
+    RemovalKind.MEMBERSHIP: select(memberships.c.id, _NOT_HIDDEN)
+    .join(groups, groups.c.id == memberships.c.group_id)
+    .where(groups.c.private_since.is_not(None), ~_IS_STILL_IN_GROUP),
     RemovalKind.POLL_SCHEDULE: select(poll_schedules.c.id, poll_schedules.c.stopped_at.label("hidden")).where(
         poll_schedules.c.stopped_at.is_not(None)
     ),

@@ -31,6 +31,8 @@ class RemovalKind(StrEnum):
     POLL_SCHEDULE = "poll-schedule"
     GROUP = "group"
     """The group was made private."""
+    MEMBERSHIP = "membership"
+    """Its member has left a private group, or was removed from it."""
     POLL_OPTION = "poll-option"
     """The number is the poll's."""
     FEED = "feed"

@@ -13,6 +13,7 @@ from bot.domain.keys import Key, split_key
 from bot.domain.votes.quick_polls import remove_options
 from bot.facts.minutes import schedule_minutes_indexing
 from bot.files.removal import delete_thread_files
+from bot.groups.joining import leave_group
 from bot.groups.publishing import name_removal_event, withdraw_announced_version
 from bot.meetings.decisions import correct_entry
 from bot.people.name_reviews import remove_name_part
@@ -112,6 +113,14 @@ def _make_private(tx: Transaction, removal: Removal, _l10n: Localizer) -> None:
             make_private(tx, group, actor_id=None)
 
 
+def _leave_private_group(tx: Transaction, removal: Removal, _l10n: Localizer) -> None:
+    for group in tx.groups.all():
+        for membership in tx.memberships.of_group(group.id):
+            if membership.id == removal.number:
+                leave_group(tx, group, membership.member_id)
+                return
+
+
 def _delete_webhook(tx: Transaction, removal: Removal, _l10n: Localizer) -> None:
     tx.webhooks.delete(removal.number)
 
@@ -138,6 +147,7 @@ REPEATERS: Mapping[str, Callable[[Transaction, Removal, Localizer], None]] = {
     RemovalKind.DECISION: _withdraw_decision,
     RemovalKind.GUEST: _erase_guest,
     RemovalKind.GROUP: _make_private,
+    RemovalKind.MEMBERSHIP: _leave_private_group,
     RemovalKind.WEBHOOK: _delete_webhook,
     RemovalKind.FEED: _revoke_feed,
     RemovalKind.NAME: _remove_name,

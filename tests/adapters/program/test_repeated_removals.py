@@ -11,6 +11,8 @@ import pytest
 from adapters.program import highwater, maintenance
 from adapters.program.settings import Settings
 from bot.domain.expecting import expect
+from bot.domain.groups.groups import Role
+from bot.domain.groups.memberships import Membership
 from bot.domain.high_water import RemovalKind
 from bot.ports import Transaction
 from bot.service.removals import REPEATERS
@@ -51,6 +53,18 @@ def has_option(tx: Transaction) -> bool:
     return "Zorblat" in expect(tx.quick_polls.get(1)).options
 
 
+def find_bens_choir_membership(tx: Transaction) -> Membership | None:
+    choir = next(group for group in tx.groups.all() if group.slug == "choir")
+    memberships = tx.memberships.of_group(choir.id)
+    return next((one for one in memberships if tx.people.member(one.member_id).name == "Ben"), None)
+
+
+def make_private_and_leave(club: Makers) -> None:
+    club.does(*MAKE_PRIVATE)
+    club.does("Ben", "leave choir")
+
+
+MAKE_PRIVATE = ("Sam", "make private choir")
 UPDATE = ("Ana", "update choir: Greetings to Ottoline.")
 REPLY = ("Ben", "reply update 1 I will tell her tomorrow.")
 POLL = ("Sam", "poll choir “Where?” “Rome” “Oslo”")
@@ -122,8 +136,12 @@ CASES = {
     "group": Case(
         "make private",
         (),
-        ("Sam", "make private choir"),
+        MAKE_PRIVATE,
         lambda tx: not any(g.is_private for g in tx.groups.all()),
+    ),
+    "membership": Case("leave", (MAKE_PRIVATE,), ("Ben", "leave choir"), find_bens_choir_membership),
+    "membership, in a group that was still open": Case(
+        "leave", (), make_private_and_leave, find_bens_choir_membership
     ),
     "webhook": Case(
         "tools",
@@ -191,6 +209,21 @@ def test_what_was_removed_after_the_backup_stays_removed(
     (tmp_path / "restored").mkdir()
     with club.copy_to(tmp_path / "restored") as restored:
         assert not restored.do(case.is_there)
+
+
+def test_another_role_in_a_private_group_is_no_removal(tmp_path: Path) -> None:
+    def change_role(tx: Transaction) -> set[str]:
+        old = expect(find_bens_choir_membership(tx))
+        tx.memberships.leave(old.group_id, old.member_id)
+        tx.memberships.join(old.group_id, old.member_id, old.organisation_id, Role.OBSERVER)
+        return {removal.kind for removal in tx.removals.list_all()}
+
+    with Makers(tmp_path) as club:
+        club.does("Sam", "new group “Choir” purpose “Sings” with Ana")
+        club.does("Ben", "join choir")
+        club.does(*MAKE_PRIVATE)
+
+        assert club.do(change_role) == {RemovalKind.GROUP}
 
 
 def test_each_kind_is_repeated_and_has_a_case() -> None:
