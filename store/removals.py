@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from sqlalchemy import Text, cast, delete, exists, null, or_, select, update
 
+from bot.domain.groups.groups import OFFICE_ROLES
 from bot.domain.high_water import Removal, RemovalKind
 from bot.domain.keys import Key
 from store.schema.files import IS_REMOVED_FILE, files
@@ -21,6 +22,7 @@ _IS_STILL_IN_GROUP = exists().where(
     _OTHER_MEMBERSHIP.member_id == memberships.c.member_id,
     _OTHER_MEMBERSHIP.until.is_(None),
 )
+_HAS_ROLE_AGAIN = _IS_STILL_IN_GROUP.where(_OTHER_MEMBERSHIP.role == memberships.c.role)
 _SELECT_REMOVED = {
     RemovalKind.UPDATE: select(updates.c.id, updates.c.hidden).where(IS_REMOVED_UPDATE),
     RemovalKind.REMARK: select(remarks.c.id, remarks.c.hidden).where(IS_REMOVED_REMARK),
@@ -32,6 +34,9 @@ _SELECT_REMOVED = {
     RemovalKind.MEMBERSHIP: select(memberships.c.id, _NOT_HIDDEN)
     .join(groups, groups.c.id == memberships.c.group_id)
     .where(groups.c.private_since.is_not(None), ~_IS_STILL_IN_GROUP),
+    RemovalKind.ROLE: select(memberships.c.id, _NOT_HIDDEN).where(
+        memberships.c.role.in_(sorted(OFFICE_ROLES)), ~_HAS_ROLE_AGAIN
+    ),
     RemovalKind.POLL_SCHEDULE: select(poll_schedules.c.id, poll_schedules.c.stopped_at.label("hidden")).where(
         poll_schedules.c.stopped_at.is_not(None)
     ),

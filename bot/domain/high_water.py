@@ -33,6 +33,12 @@ class RemovalKind(StrEnum):
     """The group was made private."""
     MEMBERSHIP = "membership"
     """Its member has left a private group, or was removed from it."""
+    ROLE = "role"
+    """A lead or a focal point has lost that role. The number is that of their membership in this role."""
+    SEAT = "seat"
+    """A holder or an alternate has lost a seat. The number is the member's, and the code is the seat's id."""
+    OFFICE = "office"
+    """A secretary or the chair has left office. The number is the member's."""
     POLL_OPTION = "poll-option"
     """The number is the poll's."""
     FEED = "feed"
@@ -58,6 +64,11 @@ class Removal(NamedTuple):
     def of_part(cls, kind: RemovalKind, number: int, content: str) -> Removal:
         """Identifies the removal of one part of a row, such as an option of a poll, by a short hash."""
         return cls(join_key(kind, hash_text(f"{number} {content}")[:PART_CODE_LENGTH]), number)
+
+    @classmethod
+    def of_right(cls, kind: RemovalKind, member_id: int, lost_at: datetime, code: int = 0) -> Removal:
+        """Identifies the loss of a right. It has the time, because a member can lose one right twice."""
+        return cls(join_key(kind, code, lost_at), member_id)
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,17 +8,20 @@ an update. Something that was both created and removed after the backup is not i
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
+from bot.domain.groups.roles import drop_role
 from bot.domain.high_water import Removal, RemovalKind
 from bot.domain.keys import Key, split_key
 from bot.domain.votes.quick_polls import remove_options
+from bot.facts.groups import list_held_roles
 from bot.facts.minutes import schedule_minutes_indexing
 from bot.files.removal import delete_thread_files
-from bot.groups.joining import leave_group
+from bot.groups.joining import leave_group, settle_group
 from bot.groups.publishing import name_removal_event, withdraw_announced_version
 from bot.meetings.decisions import correct_entry
 from bot.people.name_reviews import remove_name_part
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
+from bot.privacy.access import record_access_changes
 from bot.privacy.switching import make_private
 from bot.votes.closing import withdraw_poll
 from bot.votes.remarks import hide_remark, withdraw_remark
@@ -31,6 +34,7 @@ def reapply_removals(tx: Transaction, removed: frozenset[Removal], localizers: L
         kind, _code = split_key(removal.kind)
         if repeat := REPEATERS.get(kind):
             repeat(tx, removal, l10n)
+    record_access_changes(tx, actor_id=None)
 
 
 def _find_hiding_reason(removal: Removal, l10n: Localizer) -> str | None:
@@ -121,6 +125,32 @@ def _leave_private_group(tx: Transaction, removal: Removal, _l10n: Localizer) ->
                 return
 
 
+def _end_role(tx: Transaction, removal: Removal, _l10n: Localizer) -> None:
+    for group in tx.groups.all():
+        for officer in tx.memberships.list_officers(group.id):
+            if officer.id == removal.number:
+                held_roles = frozenset(list_held_roles(tx, group.id, officer.member_id))
+                tx.memberships.leave(group.id, officer.member_id, [officer.role])
+                for role in drop_role(held_roles, officer.role) - held_roles:
+                    tx.memberships.join(group.id, officer.member_id, officer.organisation_id, role)
+                settle_group(tx, group)
+                return
+
+
+def _leave_seat(tx: Transaction, removal: Removal, _l10n: Localizer) -> None:
+    _kind, seat_id = split_key(removal.kind)
+    for seat in tx.seats.of_member(removal.number):
+        if seat.id == int(seat_id):
+            tx.seats.remove_person(seat, removal.number)
+    tx.removals.note(removal)  # a later restore must not take a seat that was given back
+
+
+def _leave_office(tx: Transaction, removal: Removal, _l10n: Localizer) -> None:
+    """The last secretary stays, because nobody else could appoint their successor again."""
+    tx.people.remove_roles(removal.number)
+    tx.removals.note(removal)  # a later restore must not take an office that was given back
+
+
 def _delete_webhook(tx: Transaction, removal: Removal, _l10n: Localizer) -> None:
     tx.webhooks.delete(removal.number)
 
@@ -148,6 +178,9 @@ REPEATERS: Mapping[str, Callable[[Transaction, Removal, Localizer], None]] = {
     RemovalKind.GUEST: _erase_guest,
     RemovalKind.GROUP: _make_private,
     RemovalKind.MEMBERSHIP: _leave_private_group,
+    RemovalKind.ROLE: _end_role,
+    RemovalKind.SEAT: _leave_seat,
+    RemovalKind.OFFICE: _leave_office,
     RemovalKind.WEBHOOK: _delete_webhook,
     RemovalKind.FEED: _revoke_feed,
     RemovalKind.NAME: _remove_name,

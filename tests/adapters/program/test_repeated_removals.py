@@ -64,6 +64,37 @@ def make_private_and_leave(club: Makers) -> None:
     club.does("Ben", "leave choir")
 
 
+def add_seat(club: Makers) -> None:
+    def add(tx: Transaction) -> None:
+        choir = next(group for group in tx.groups.all() if group.slug == "choir")
+        tx.seats.add_office_seat("conductor", "Conductor", choir.id)
+        tx.seats.fill("conductor", find_id(tx, "Ben"), alternate_id=find_id(tx, "Ana"))
+
+    club.do(add)
+
+
+def find_id(tx: Transaction, name: str) -> int:
+    return tx.people.find_by_name(name)[0].id
+
+
+def has_seat(name: str) -> Callable[[Transaction], object]:
+    return lambda tx: tx.seats.of_member(find_id(tx, name))
+
+
+def is_secretary(name: str) -> Callable[[Transaction], object]:
+    return lambda tx: "secretary" in tx.people.member(find_id(tx, name)).community_roles
+
+
+def is_ben_lead(tx: Transaction) -> bool:
+    return Role.LEAD in {membership.role for membership in tx.memberships.of_member(find_id(tx, "Ben"))}
+
+
+def wait(club: Makers) -> None:
+    club.now += timedelta(hours=1)
+
+
+APPOINT_ANA = ("Sam", "office Ana as secretary")
+DISMISS_ANA = ("Sam", "end offices Ana")
 MAKE_PRIVATE = ("Sam", "make private choir")
 UPDATE = ("Ana", "update choir: Greetings to Ottoline.")
 REPLY = ("Ben", "reply update 1 I will tell her tomorrow.")
@@ -143,6 +174,20 @@ CASES = {
     "membership, in a group that was still open": Case(
         "leave", (), make_private_and_leave, find_bens_choir_membership
     ),
+    "role": Case(
+        "end role", (("Sam", "role choir Ben as lead"),), ("Sam", "end role choir Ben as lead"), is_ben_lead
+    ),
+    "seat": Case("vacate", (add_seat,), ("Sam", "vacate conductor He has resigned."), has_seat("Ben")),
+    "seat, of an alternate": Case(
+        "seat",
+        (add_seat,),
+        lambda club: club.do(lambda tx: tx.seats.fill("conductor", find_id(tx, "Ben"))),
+        has_seat("Ana"),
+    ),
+    "office": Case("office, end offices", (APPOINT_ANA,), DISMISS_ANA, is_secretary("Ana")),
+    "office, for the second time": Case(
+        "end offices", (APPOINT_ANA, DISMISS_ANA, APPOINT_ANA, wait), DISMISS_ANA, is_secretary("Ana")
+    ),
     "webhook": Case(
         "tools",
         (lambda club: club.do(lambda tx: tx.webhooks.add("https://tools.example.org/", (), "", 1)),),
@@ -163,9 +208,6 @@ CASES = {
     ),
 }
 LOST_CHANGES = {
-    "It changes who has a role. The restore says that these changes are lost, and secretaries repeat them.": (
-        "end role, office, end offices"
-    ),
     "It changes somebody's own answer or setting, and removes nothing that others could read.": (
         "unanswer, retract, decline, end-proxy, mute-poll, mute-news, drop-preview, stop-change"
     ),
