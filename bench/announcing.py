@@ -20,10 +20,10 @@ from bench.seeding import (
     without_prompts,
 )
 from bench.sink import Sink
+from bot.args import Args
 from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import Args
 from bot.views import Button
 
 RECIPIENTS = 2500

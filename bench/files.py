@@ -26,13 +26,14 @@ from bench.processes import LONGEST_START, ROOT, Server, read_memory
 from bench.product import build_server, count_rows, find_database
 from bench.seeding import OpenVote, opened, render_notice, seed_slack
 from bench.sink import Sink
+from bot.args import Args
 from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.domain.expecting import expect
 from bot.domain.files import MAX_ATTACHED_FILES, MAX_FILE_BYTES, MEGABYTE, StoredFile
 from bot.domain.keys import Key
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Store, Transaction
-from bot.requests import Args, ConversationKey
+from bot.requests import ConversationKey
 from bot.views import Button
 from tests.rigs.databases import postgres
 from tests.rigs.sample_files import encode_picture, make_pdf, make_png, stream

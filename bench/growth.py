@@ -10,8 +10,9 @@ from bench.bench import Bench, Figure, require
 from bench.bulk import grow
 from bench.processes import cpu_seconds
 from bench.seeding import HALL, OpenVote, build_core, opened, seed_slack
+from bot.args import Args
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import Args, Request
+from bot.requests import Request
 from bot.service.dispatch import Dispatcher
 from tests.rigs.databases import postgres
 

@@ -29,10 +29,11 @@ from bench.seeding import (
     without_prompts,
 )
 from bench.sink import RECORDED, Sink
+from bot.args import Args, split_command
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.votes.quick_polls import MAX_PLACES
 from bot.ports import Transaction
-from bot.requests import Args, Request, split_command
+from bot.requests import Request
 from bot.service.dispatch import Dispatcher
 from bot.views import Button
 from tests.rigs.databases import libpq_url, postgres

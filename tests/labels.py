@@ -11,11 +11,11 @@ from urllib.parse import urlencode
 from jinja2 import Environment, nodes
 
 from adapters.text.catalogues import list_shipped_languages, load_localizers
+from bot.args import Args
 from bot.commands.command import Takes
 from bot.commands.parsing import NameMatcher, assign_words
 from bot.commands.registry import Registry
 from bot.home.cards.offers import OFFERS
-from bot.requests import Args
 from bot.service.all_commands import all_commands
 
 ROOT = Path(__file__).parent.parent

@@ -12,9 +12,10 @@ import pytest
 
 from adapters.clock import list_occurrences
 from adapters.program.setup_community import NewCommunity
+from bot.args import Args, split_command
 from bot.domain.people.people import IdentityKey, Platform
 from bot.meetings.calendar import plan_calendar
-from bot.requests import Args, ConversationKey, Reply, Request, split_command
+from bot.requests import ConversationKey, Reply, Request
 from tests.crowd.screens import read_view
 from tests.rigs.club import Club
 from tests.rigs.office import Office, as_form, read_untouched

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.requests import Args, split_command
+from bot.args import Args, split_command
 from bot.views import NO_OPINION, ranking_field
 
 WORD = st.text(st.characters(categories=["L", "N"], include_characters="-@#.,'’/:?é"), min_size=1, max_size=8)

@@ -11,8 +11,9 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from bot.args import split_command
 from bot.domain.prose import Lines, ProseLine, Run, normalise_lines
-from bot.requests import Request, Written, split_command
+from bot.requests import Request, Written
 
 SLASH_COMMAND = "/wg"
 BOT_NAME = "Plenary"

@@ -7,9 +7,10 @@ replaces it with a card that has none.
 
 from cachetools import FIFOCache
 
+from bot.args import Args
 from bot.domain.people.people import IdentityKey
 from bot.facts.questions import NEVER_MIND_BUTTON, find_question
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Card
 
 MAX_REMEMBERED_PEOPLE = 10_000

@@ -23,9 +23,9 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Literal
 
+from bot.args import CONFLICT_SEPARATOR
 from bot.commands.seen_values import format_seen_digests
 from bot.phrases import Localizer
-from bot.requests import CONFLICT_SEPARATOR
 from bot.views import Holds, Line
 
 PICKER_SUFFIX = ".picked"

@@ -20,12 +20,13 @@ from adapters.chat.form_values import predict_untouched_value
 from adapters.clock import Clock
 from adapters.demo.cast import Persona
 from adapters.demo.photos import attach_photo
+from bot.args import Args, split_command
 from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member, Platform
 from bot.people.enrolment import enrol
 from bot.ports import Transaction
-from bot.requests import Args, ConversationKey, Hints, Request, split_command
+from bot.requests import ConversationKey, Hints, Request
 from bot.views import Form, View
 
 _TOUR_TASK_PREFIX = "* "

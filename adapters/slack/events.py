@@ -25,9 +25,10 @@ from adapters.slack.interactions import HomeOpened, IncomingMessage
 from adapters.slack.message_text import extract_pasted_text, list_removed_files, read_written
 from adapters.slack.payloads import Payload, build_conversation_key, build_identity_key, build_message_origin
 from adapters.slack.typed_text import decode_text, find_first_mentioned, mark_bot_mentions
+from bot.args import Args, split_command
 from bot.domain.people.people import Platform
 from bot.groups.commands.message_files import DETACH_FILES_COMMAND
-from bot.requests import Args, ConversationKey, Request, split_command
+from bot.requests import ConversationKey, Request
 
 FULL_HOME_ARGS = Args.from_button("everything")
 """The arguments with which the command `home` shows the complete start page, for the Home tab."""

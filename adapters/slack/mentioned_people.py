@@ -9,9 +9,10 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from adapters.chat.json_fields import to_single_word
+from bot.args import Args, split_command
 from bot.domain.expecting import expect
 from bot.domain.prose import ProseLine
-from bot.requests import Args, Request, split_command
+from bot.requests import Request
 
 _MENTION = re.compile(r"<@(?P<user>\w+)(?P<pipe>\\?\|)(?P<label>[^<>]*)>")
 """A mention with a label, such as `<@U123|kq1987>`. In a Markdown table, the pipe is escaped.

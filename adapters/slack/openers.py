@@ -11,8 +11,9 @@ from dataclasses import replace
 from cachetools import FIFOCache
 
 from adapters.slack.button_data import fits_in_button
+from bot.args import Args
 from bot.commands.proposals import OPEN_FORM_FIELD
-from bot.requests import Args, Request
+from bot.requests import Request
 
 MAX_STORED_BUTTONS = 200
 _OPENER_FIELD = "opener"

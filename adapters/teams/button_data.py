@@ -22,7 +22,7 @@ from adapters.chat.json_fields import is_storable_text
 from adapters.chat.ranking import is_rank_field, parse_rank_value
 from adapters.teams.payloads import MAX_NAME_LENGTH, Json, as_object, as_text
 from adapters.text.emoji_names import replace_emoji_names
-from bot.requests import Args
+from bot.args import Args
 
 ACTION_VERB = "plenary"
 """The `verb` of our card actions, which distinguishes them from those of other apps."""

@@ -17,8 +17,9 @@ from adapters.chat.asgi import RequestRejected
 from adapters.chat.json_fields import list_at, value_at
 from adapters.teams import TeamsConnection
 from adapters.teams.reference import PERSONAL, MessageReference, Reference
+from bot.args import Args
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import Args, ConversationKey, Hints, Request
+from bot.requests import ConversationKey, Hints, Request
 
 Json = Mapping[str, Any]
 

@@ -21,8 +21,9 @@ from adapters.teams.files import read_document, read_picture
 from adapters.teams.html_text import ParsedHtml, read_html
 from adapters.teams.payloads import BOT_ID_PREFIX, Json, as_object, as_text, format_mention_tag, list_mentions
 from adapters.text.prose import MAX_URL_LENGTH, build_file_link
+from bot.args import MAX_LINE_LENGTH
 from bot.domain.prose import Lines, ProseLine, Run, parse_plain_text
-from bot.requests import MAX_LINE_LENGTH, Download, Written
+from bot.requests import Download, Written
 from bot.views import Prose
 
 # HTML and URLs are read with one character more than their limit, so that we notice if they are too long.

@@ -32,9 +32,10 @@ from adapters.teams.reference import THREAD_SEPARATOR, MessageReference
 from adapters.teams.rich_text import RichContent, read_message_payload, read_rich_content
 from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import read_markdown
+from bot.args import MAX_LINE_LENGTH
 from bot.domain.markdown_writing import normalise_pasted_text, write_markdown
 from bot.domain.prose import MAX_RICH_TEXT_LENGTH, Lines, normalise_lines
-from bot.requests import MAX_LINE_LENGTH, Written
+from bot.requests import Written
 
 log = logging.getLogger("plenary.teams")
 

@@ -11,7 +11,8 @@ from datetime import datetime
 from adapters.chat.addressing import drop_slash_command
 from adapters.demo.cast import Persona
 from adapters.terminal.messenger import CardMessenger, Message
-from bot.requests import Args, ConversationKey, Hints, Reply, Request, split_command
+from bot.args import Args, split_command
+from bot.requests import ConversationKey, Hints, Reply, Request
 from bot.service.dispatch import Dispatch
 from bot.views import Button, Form
 

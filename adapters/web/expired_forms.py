@@ -16,11 +16,12 @@ from adapters.web.answers import Answer
 from adapters.web.form_locations import find_form
 from adapters.web.refused_forms import refill_form
 from adapters.web.visits import Visit
+from bot.args import Args
 from bot.domain.text_limits import truncate_refused_line
 from bot.domain.votes import stamps
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.service.all_commands import all_commands
 from bot.service.handler.sizes import truncate_oversized_values
 from bot.views import Actions, Button, Code, Style, Text

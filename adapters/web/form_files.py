@@ -18,6 +18,7 @@ from adapters.web.site import Site
 from adapters.web.unsent_forms import LOST_FILES_FIELD
 from adapters.web.uploads import delete_unattached
 from adapters.web.visits import Visit
+from bot.args import FILE_IDS_FIELD
 from bot.domain.expecting import expect
 from bot.domain.files import (
     MAX_ATTACHED_FILES,
@@ -32,7 +33,6 @@ from bot.domain.files import (
 from bot.ports import Transaction
 from bot.ports.files import FileNotKept
 from bot.ports.viewed_store import viewed_by
-from bot.requests import FILE_IDS_FIELD
 
 MAX_BODY_BYTES = MAX_ATTACHED_FILES * MAX_FILE_BYTES + forms.MAX_FORM_BYTES
 _FILE_IDS_INPUT = f"arg-{FILE_IDS_FIELD}"

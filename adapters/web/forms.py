@@ -19,9 +19,9 @@ from starlette.requests import Request as HttpRequest
 from adapters.chat.asgi import RequestRejected, decode_form, read_body
 from adapters.chat.form_values import read_submitted_values
 from adapters.text.emoji_names import replace_emoji_names
+from bot.args import Args, split_command
 from bot.domain.spelling import hash_text
 from bot.domain.text_limits import truncate_refused_text
-from bot.requests import Args, split_command
 
 MAX_FORM_BYTES = 512 * 1024
 """The longest list that a member may enter fits, even if each character is URL-encoded as nine bytes."""

@@ -8,7 +8,7 @@ from starlette.routing import Route
 
 from adapters.web.site import Site
 from adapters.web.visits import LANGUAGE_COOKIE, sanitise_path
-from bot.requests import Args
+from bot.args import Args
 
 COOKIE_LIFETIME_SECONDS = 365 * 24 * 3600
 

@@ -19,6 +19,7 @@ from adapters.web.file_subjects import FileSubject
 from adapters.web.multipart_body import MultipartBody
 from adapters.web.site import Site
 from adapters.web.visits import Visit
+from bot.args import FILE_IDS_FIELD, Args
 from bot.domain.expecting import expect
 from bot.domain.files import (
     FileProblem,
@@ -33,7 +34,7 @@ from bot.ports import Transaction
 from bot.ports.files import FileNotKept
 from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import EVERYTHING
-from bot.requests import FILE_IDS_FIELD, Args, Reply
+from bot.requests import Reply
 
 MAX_UPLOADS_PER_MEMBER = 3
 """How many uploads a member can have in progress. A retry must not have to wait for a stalled one."""

@@ -16,13 +16,14 @@ from adapters.text.times import format_duration, format_local_time
 from adapters.web.answers import Answer
 from adapters.web.render import Reader
 from adapters.web.session import Session
+from bot.args import Args
 from bot.commands.access import MemberActor, find_actor
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.viewers import COMMON, MemberViewer, Viewer
-from bot.requests import Args, Hints, Request
+from bot.requests import Hints, Request
 from bot.views import Spans, Strong
 
 RELATIVE_BASE_URL = ""

@@ -16,6 +16,7 @@ from datetime import timedelta
 from functools import cached_property, partial
 from itertools import chain
 
+from bot.args import Args, split_command
 from bot.commands.command import Command, ListOptions, Param, Takes
 from bot.commands.context import Context
 from bot.commands.days import count_day_words, find_days
@@ -33,7 +34,6 @@ from bot.domain.text_limits import MAX_PHRASE_LENGTH
 from bot.domain.titled_links import replace_links_with_titles
 from bot.domain.typed_words import split_normalised
 from bot.domain.zones import find_zones
-from bot.requests import Args, split_command
 
 _TIME_OF_DAY = re.compile(r"\d[:h]\d\d|\dh\b|\d ?[ap]m\b")
 """Finds “15:00”, “15h30”, “15h” or “3pm”."""

@@ -14,6 +14,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
+from bot.args import Args
 from bot.commands.command import Command, Param, StoredValues, Takes
 from bot.commands.context import ArgumentValue, Context
 from bot.commands.preconditions import filter_pickers, predict_refusal
@@ -25,7 +26,6 @@ from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes import stamps
 from bot.phrases import Localizer
-from bot.requests import Args
 from bot.views import Choice, Element, Form, Holds, Input, Line, Paragraph, Several
 
 _DATE_AND_REST = re.compile(r"(\d{4}-\d\d-\d\d)(.*)")

@@ -15,12 +15,12 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import chain
 
+from bot.args import Args
 from bot.commands.command import Command, Param, Takes
 from bot.commands.urls import find_url_index
 from bot.domain.instants import find_instant_start
 from bot.domain.item_lists import is_list_heading, strip_markers
 from bot.domain.spelling import fold_text
-from bot.requests import Args
 
 
 @dataclass(frozen=True, slots=True)

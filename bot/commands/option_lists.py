@@ -7,8 +7,8 @@ keyword.
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
+from bot.args import Args
 from bot.domain.spelling import fold_text
-from bot.requests import Args
 
 CONJUNCTION_KEYWORD = ","
 """The entry in `keywords` for “and”, “or” and their translations.

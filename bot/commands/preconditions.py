@@ -10,13 +10,13 @@ choosing the subject or a `key` parameter. `NotAllowed` is the kind of `Refusal`
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Command, Takes
 from bot.commands.context import ArgumentValue, Context
 from bot.commands.values import resolve_values
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.facts.privacy import OutsiderRefused
 from bot.phrases import gettext_noop
-from bot.requests import Args
 from bot.views import Choice, Form, Input
 
 MAX_CHECKED_OPTIONS = 200

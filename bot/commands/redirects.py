@@ -9,11 +9,11 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
+from bot.args import Args
 from bot.commands.command import Command
 from bot.commands.parsing import assign_words
 from bot.domain.spelling import fold_text
 from bot.phrases import Localizer
-from bot.requests import Args
 
 
 @dataclass(frozen=True, slots=True)

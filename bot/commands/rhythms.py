@@ -15,6 +15,7 @@ from collections.abc import Mapping, Sequence
 from itertools import count, takewhile
 from typing import TYPE_CHECKING, NamedTuple
 
+from bot.args import Args
 from bot.commands.command import Command, Takes
 from bot.commands.keywords import find_keywords
 from bot.commands.urls import find_url_index
@@ -22,7 +23,6 @@ from bot.domain.date_grammar import FROM_NOW_WORDS
 from bot.domain.rhythm_grammar import find_rhythm_spans, starts_with_end_clause
 from bot.domain.typed_words import split_normalised
 from bot.domain.vocabulary import Vocabulary
-from bot.requests import Args
 
 if TYPE_CHECKING:
     from bot.commands.parsing import NameMatchers

@@ -18,6 +18,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 
+from bot.args import Args, split_command
 from bot.commands.alignment import align_message, list_trailing_lines, slice_formatted_lines, split_at_links
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
@@ -38,7 +39,7 @@ from bot.domain.titled_links import (
     spell_out_links,
     spell_out_run,
 )
-from bot.requests import Args, Request, Written, split_command
+from bot.requests import Request, Written
 
 _UNNAMED_MENTION = re.compile(r"<@(\w+)\\?\|…>")
 """A mention for which the platform gave no name: “<@U123|…>”. In a table its pipe is escaped."""

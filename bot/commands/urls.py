@@ -2,8 +2,8 @@
 
 import re
 
+from bot.args import Args
 from bot.domain.titled_links import TITLED_LINK
-from bot.requests import Args
 
 _WITH_SCHEME = re.compile(r"\S*://\S+")
 _WITHOUT_SCHEME = re.compile(r"[\w-]+(?:\.[\w-]+)*\.[a-z]{2,}/\S+")

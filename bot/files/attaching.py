@@ -11,12 +11,13 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.args import FILE_IDS_FIELD, Args
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.files import MAX_ATTACHED_FILES, FileProblem, StoredFile, format_file_ids, parse_file_ids
 from bot.domain.refusal import Refusal
 from bot.ports import Transaction
-from bot.requests import FILE_IDS_FIELD, Args, Reply
+from bot.requests import Reply
 from bot.views import Form
 
 MAX_CARRIED_FILE_IDS = 4 * MAX_ATTACHED_FILES

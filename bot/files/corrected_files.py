@@ -8,10 +8,10 @@ from collections.abc import Collection, Iterable
 from dataclasses import replace
 from itertools import count
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.domain.files import PICTURE_EXTENSIONS, StoredFile, clean_file_name, split_extension
 from bot.files.attaching import attach_files
-from bot.requests import Args
 from bot.views import Actions, Button, Card, Element, Style
 
 REPLACE_FILE_COMMAND = "replace-file"

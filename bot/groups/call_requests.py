@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from bot.args import Args
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.days import find_days
@@ -32,7 +33,7 @@ from bot.groups.cards.call_papers import list_paper_buttons
 from bot.groups.cards.call_series import render_pattern
 from bot.groups.cards.call_titles import format_call_title
 from bot.groups.later_calls import find_call_by_reference, format_call_reference, list_later_calls
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Actions, Button, Element, Form
 
 MAX_CALL_OPTIONS = 60

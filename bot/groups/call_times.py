@@ -19,6 +19,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
+from bot.args import Args
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.periods import format_period, split_period
@@ -49,7 +50,6 @@ from bot.domain.rhythms import Rhythm, fit_rhythm
 from bot.domain.typed_words import split_normalised
 from bot.domain.zones import find_abbreviated_zones, is_iana_zone
 from bot.groups.cards.call_series import label_rhythm
-from bot.requests import Args
 
 _HOUR_PATTERN = re.compile(r"\d:\d\d|^\D+\d+ ?(?:h|min)")
 """Matches a time of day (“15:00”) or a time from now (“in 2h”), but not “15h”, which could be either."""

@@ -7,6 +7,7 @@ The "offered" files are those that the sender has supplied: with their message, 
 button.
 """
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.proposals import QUESTION_HASH_LENGTH, QUESTION_ID_FIELD
 from bot.domain.files import StoredFile, split_extension
@@ -16,7 +17,7 @@ from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.files.attaching import attach_files, build_file_id_args, list_offered_files, list_offered_ids
 from bot.files.cards import describe_file_problem, format_file_name
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button, Spans, Style, Text, join_sentences
 
 CHOSEN_FILE_FIELD = "chosen-file"

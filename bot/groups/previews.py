@@ -8,6 +8,7 @@ yet confirmed for an organisation, the draft is kept until they are. If the text
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.access import build_unconfirmed_refusal, choose_organisation_button
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
@@ -36,7 +37,7 @@ from bot.groups.unposted import (
     plan_unposted_reminder,
 )
 from bot.reading.group_names import list_named_groups
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Asks, Button, Card, Style, Text, TextAnswer
 
 DRAFT_FIELD = "draft"

@@ -12,6 +12,7 @@ Its `text` is a `TextAnswer`: the command that receives free text, the `field` f
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
@@ -29,7 +30,6 @@ from bot.groups.cards.updates import shorten_update
 from bot.groups.unposted import ATTENDANCE_COMMANDS, OTHER_USES_FIELD
 from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.requests import Args
 from bot.views import Button
 from bot.votes.remarks import find_discussed_subject
 

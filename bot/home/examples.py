@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from itertools import islice
 
+from bot.args import Args
 from bot.commands.command import Command, Takes
 from bot.commands.context import Context
 from bot.commands.params import format_current_example, format_one_word_name, list_own_group_ids
@@ -26,7 +27,6 @@ from bot.facts.agenda import can_edit_agenda
 from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.groups.destinations import list_sender_groups
 from bot.home.grammar import NOUNS, Route, Verb, format_example_line, list_subject_options, list_usable_routes
-from bot.requests import Args
 from bot.votes.cards.ballots import format_example_command
 
 MAX_CANDIDATES = 20

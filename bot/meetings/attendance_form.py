@@ -15,6 +15,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.forms import format_submit_label
 from bot.domain.meetings.attendance import Presence
@@ -28,7 +29,6 @@ from bot.facts.roll_call import Entry, list_roll_call_entries
 from bot.meetings.cards.attendance import format_entry_label
 from bot.meetings.leaving import list_sessions_to_leave
 from bot.meetings.online import can_join_online, drop_online_option
-from bot.requests import Args
 from bot.views import Button, Choice, Form, Input, Several
 
 MAX_ORGANISATIONS_PER_FORM = 100

@@ -9,6 +9,7 @@ sender's organisation. `line.vocabulary.words` returns a class of words in the s
 `line.fitter` recognises dates.
 """
 
+from bot.args import Args
 from bot.domain.instants import is_shift
 from bot.domain.policy import Action
 from bot.domain.typed_words import split_normalised
@@ -16,7 +17,6 @@ from bot.meetings.chairing import find_chaired_item
 from bot.reading.intents import Intent
 from bot.reading.line import Line
 from bot.reading.wishes import match_wishes
-from bot.requests import Args
 
 
 def read_new_date(line: Line) -> Intent | None:

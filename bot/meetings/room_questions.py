@@ -11,6 +11,7 @@ more are needed.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.proposals import (
     AGREEMENT_FIELD,
@@ -37,7 +38,7 @@ from bot.facts.proxies import find_member_unit, find_profile_representation
 from bot.facts.quorum import count_present
 from bot.facts.votes import list_plenary_units
 from bot.phrases import Localizer
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button, Strong, Style, Text, join_sentences
 from bot.votes.new_votes import find_usual_profile, list_group_profiles
 from bot.votes.reach import render_draft_reach

@@ -5,10 +5,10 @@ and the positions of its words (`indexes`). An `Intent` is the command that the 
 arguments.
 """
 
+from bot.args import Args
 from bot.reading.commands import strip_courtesy
 from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.requests import Args
 
 
 def read_invitation(line: Line) -> Intent | None:

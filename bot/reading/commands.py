@@ -17,13 +17,13 @@ mistake.
 import re
 from collections.abc import Sequence
 
+from bot.args import Args, split_command
 from bot.commands.command import Param, Takes
 from bot.commands.fitting import FREE_TEXT_TYPES, NUMERIC_PARAM_NAMES, ParseAttempt
 from bot.commands.unused_words import split_leftovers
 from bot.domain.spelling import fold_text
 from bot.domain.typed_words import split_normalised
 from bot.reading.line import MAX_PARSED_LENGTH, OPENING_QUOTES, Line
-from bot.requests import Args, split_command
 
 _TEXT_COLON = re.compile(r":(?![\d/])")
 """A colon that is not part of a time or a URL."""

@@ -7,6 +7,7 @@ import re
 from collections.abc import Mapping
 from itertools import pairwise, takewhile
 
+from bot.args import Args
 from bot.commands.command import Command, Takes
 from bot.commands.fitting import ParseAttempt
 from bot.commands.proposals import OPEN_FORM_FIELD, SENTENCE_FIELD
@@ -16,7 +17,6 @@ from bot.reading.commands import is_text_delimited
 from bot.reading.intents import Intent
 from bot.reading.line import Line
 from bot.reading.wishes import read_introduced_text
-from bot.requests import Args
 
 FLAG_PREFIX = re.compile(r"(?:--|[–—])(?=[^\W\d_])")
 """The `--` before a flag's name, or the long dash into which phones turn two hyphens."""

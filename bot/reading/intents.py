@@ -2,7 +2,8 @@
 
 from dataclasses import dataclass
 
-from bot.requests import Args, Reply
+from bot.args import Args
+from bot.requests import Reply
 from bot.views import Button
 
 

@@ -15,13 +15,13 @@ files. An `Intent` runs without confirmation only if it `is_certain`. A line `is
 from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
+from bot.args import Args
 from bot.commands.command import Command, Param, Takes
 from bot.commands.forms import build_one_group_refusal
 from bot.domain.vocabulary import KeywordPattern
 from bot.reading.dates import TypedDates
 from bot.reading.intents import Intent
 from bot.reading.line import Line, NamedValue
-from bot.requests import Args
 
 _MAX_VALUE_WORDS = 8
 """The limit for a date, a range of hours or a time zone."""

@@ -9,6 +9,7 @@ code that distinguishes it from an earlier vote with the same number.
 import re
 from collections.abc import Iterable
 
+from bot.args import INVALID_RANK_PREFIX
 from bot.commands.context import Context
 from bot.domain.counting import choices
 from bot.domain.counting.ballot_reader import BallotReader
@@ -19,7 +20,6 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
-from bot.requests import INVALID_RANK_PREFIX
 from bot.votes.cards.ballots import build_ballot_buttons, name_choice, name_option, name_option_with_letter
 from bot.votes.options import match_option
 

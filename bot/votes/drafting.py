@@ -16,6 +16,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from bot.args import Args
 from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.expecting import expect
@@ -40,7 +41,7 @@ from bot.facts.routine import find_vote_item, is_step_automatic
 from bot.facts.versions import find_newer_version, is_expected_to_open
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Asks, Button, Element, Style, Text
 from bot.votes.cards import drafts
 from bot.votes.cards.channel_people import ADD_PEOPLE_COMMAND, render_non_member_count

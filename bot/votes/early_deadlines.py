@@ -2,6 +2,7 @@
 
 from datetime import datetime, timedelta
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.community import choose_name
@@ -12,7 +13,6 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.domain.votes.drafts import is_secret
 from bot.domain.votes.rule import Rule
-from bot.requests import Args
 from bot.votes.new_votes import list_pollable_groups
 
 

@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from difflib import get_close_matches
 
+from bot.args import Args
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.domain.community import Names, choose_name
@@ -38,7 +39,6 @@ from bot.facts.usage import uses_mandates
 from bot.facts.versions import list_votes_awaiting_choice
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Button, plain
 from bot.votes.cards.endorsements import (
     describe_numbered_subject,

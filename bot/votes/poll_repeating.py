@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.forms import read_option
 from bot.commands.schedules import (
@@ -23,7 +24,7 @@ from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.domain.votes.poll_schedules import MAX_SCHEDULES_PER_AUTHOR, PollSchedule
 from bot.domain.votes.quick_polls import DEFAULT_SETTINGS, MAX_POLL_DURATION, MIN_POLL_DURATION, check_options
 from bot.phrases import gettext_noop
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button, Strong, Style, Text
 from bot.votes.cards import poll_schedules as cards
 from bot.votes.cards.draft_forms import list_repeat_options

@@ -7,13 +7,14 @@ from uuid import uuid4
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Registry, Router
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.ports import Overloaded
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.service.dispatch import Dispatcher
 from tests.rigs.office import REGISTRY, WORDS, Office
 

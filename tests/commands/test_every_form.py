@@ -7,10 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import Args, ConversationKey, Reply, Request, split_command
+from bot.requests import ConversationKey, Reply, Request
 from bot.views import Form
 from tests.rigs.club import Club
 from tests.rigs.command_words import write_tokens

@@ -4,9 +4,10 @@ from dataclasses import replace
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.groups.groups import Role
 from bot.facts.questions import Question, TextAnswer
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.views import Button, Prose
 from tests.rigs.office import Office, as_card
 from tests.rigs.reading import lines

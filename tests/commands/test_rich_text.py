@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from adapters.text.prose import read_markdown
+from bot.args import Args, split_command
 from bot.commands.command import Command, Param, Takes
 from bot.commands.fitting import FREE_TEXT_TYPES
 from bot.commands.params import format_example
@@ -19,7 +20,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prose import Run
 from bot.reply_json import encode_reply
-from bot.requests import Args, ConversationKey, Reply, Request, Written, split_command
+from bot.requests import ConversationKey, Reply, Request, Written
 from bot.views import Card
 from tests.rigs.command_words import write_tokens
 from tests.rigs.office import HOME, REGISTRY, WORDS, Office, as_card, as_form, find_group, read_untouched

@@ -17,6 +17,7 @@ from adapters.formats.documents import write_document
 from adapters.formats.documents.document_writer import DocumentJob
 from adapters.formats.documents.typesetter import typeset
 from adapters.web import session as web_session
+from bot.args import Args
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.groups.calls import Call
@@ -32,7 +33,7 @@ from bot.facts.vote_figures import find_shown_figures
 from bot.groups.commands.call_attendance import MAX_CALLS_IN_CHAT
 from bot.minutes.readers import can_members_read
 from bot.ports import Transaction
-from bot.requests import Args, Request
+from bot.requests import Request
 from tests.crowd.browser import Browser
 from tests.crowd.crowd import Crowd
 from tests.crowd.dice import seed_secrets

@@ -12,6 +12,7 @@ import pytest
 from adapters.program import community_loading
 from adapters.web import expired_forms
 from adapters.web.pages import meeting as meeting_page
+from bot.args import Args
 from bot.domain import policy
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.elections.cards.seats import SeatVacated
@@ -22,7 +23,7 @@ from bot.minutes import drafts, versions
 from bot.notifications import notification, reach
 from bot.people.cards.leaving import ActionOwnerLeft, PersonLeft
 from bot.prompts import kinds, planning
-from bot.requests import Args, Reply, Request
+from bot.requests import Reply, Request
 from bot.service import dispatch
 from bot.service.handler import present
 from bot.service.messages import redrawing

@@ -11,9 +11,9 @@ from datetime import timedelta
 from functools import cache
 from typing import TYPE_CHECKING
 
+from bot.args import split_command
 from bot.commands.command import Command, Takes
 from bot.commands.parsing import NameMatcher, assign_words
-from bot.requests import split_command
 from tests.crowd.dice import Dice
 from tests.crowd.screens import Box, Offer, Person
 from tests.rigs.office import REGISTRY, WORDS

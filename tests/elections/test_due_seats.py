@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.prompts.cards.tasks import list_secretariat_tasks
-from bot.requests import Args
 from bot.views import Button
 from tests.elections.electing import Founded, Harbour
 from tests.rigs.guessing import save

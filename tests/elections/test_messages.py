@@ -2,9 +2,9 @@
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.expecting import expect
 from bot.ports import Transaction
-from bot.requests import split_command
 from bot.views import plain
 from bot.votes.cards.rule_descriptions import describe_rule
 from tests.elections.electing import Founded, Harbour, read_edits, send_editable

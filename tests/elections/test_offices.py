@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import VoteState
 from bot.meetings.cards.chairing import build_start_button
-from bot.requests import Args
 from bot.views import Form
 from tests.people.foreign_words import OF_MANDATES, OF_ORGANISATIONS, OF_PROCEDURE, OF_UNUSED
 from tests.rigs.makers import FILE, PEOPLE, Makers

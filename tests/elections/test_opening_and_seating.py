@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.votes.votes import VoteState
-from bot.requests import split_command
 from tests.elections.electing import HARBOUR, Founded, Harbour
 from tests.rigs.communities import described
 

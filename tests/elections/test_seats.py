@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from bot.args import Args
 from bot.domain.elections.candidates import Candidate, Consent
 from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
@@ -9,7 +10,6 @@ from bot.domain.prompts.prompts import Prompt
 from bot.elections.cards.notices import SeatOffered
 from bot.ports import Transaction
 from bot.prompts.kinds import render_expired_prompt
-from bot.requests import Args
 from bot.views import Card
 from tests.elections.electing import Founded, Harbour
 from tests.rigs.guessing import save

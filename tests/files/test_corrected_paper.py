@@ -4,7 +4,8 @@ from dataclasses import dataclass, replace
 
 import pytest
 
-from bot.requests import Args, Reply
+from bot.args import Args
+from bot.requests import Reply
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
 from tests.rigs.sample_files import make_pdf

@@ -6,13 +6,14 @@ from datetime import timedelta
 
 import pytest
 
+from bot.args import Args
 from bot.commands.access import find_actor
 from bot.domain.files import UNPOSTED_FILE_LIFETIME, FileState
 from bot.domain.people.people import IdentityKey, Platform
 from bot.home.file_rights import may_read_file
 from bot.people.erasure import erase_expired
 from bot.ports import Transaction
-from bot.requests import Args, Request
+from bot.requests import Request
 from bot.service.removals import reapply_removals
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub

@@ -6,6 +6,7 @@ from functools import partial
 
 import pytest
 
+from bot.args import Args
 from bot.commands.access import MemberActor
 from bot.domain.expecting import expect
 from bot.home.documents import list_documents
@@ -14,7 +15,7 @@ from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import MemberViewer
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Card, Text, plain
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub

@@ -5,10 +5,11 @@ from dataclasses import replace
 
 import pytest
 
+from bot.args import Args
 from bot.domain.files import MAX_FILE_BYTES, StoredFile
 from bot.domain.groups.outputs import Output
 from bot.facts.endorsements import find_version_file
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.service.handler.service import NotForUs
 from bot.views import Button, Card
 from tests.crowd.screens import read_view

@@ -4,10 +4,11 @@ from dataclasses import replace
 
 import pytest
 
+from bot.args import FILE_IDS_FIELD, Args
 from bot.commands.rich_text import build_update_preview_request
 from bot.domain.files import MAX_FILE_BYTES, FileState
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import FILE_IDS_FIELD, Args, Reply
+from bot.requests import Reply
 from bot.service.messages.live_answers import render_answer
 from bot.views import Button, Card, Form, Text
 from tests.crowd.screens import read_view

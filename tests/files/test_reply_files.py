@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
+from bot.args import Args
 from bot.commands.access import MemberActor
 from bot.domain.files import MAX_ATTACHED_FILES
 from bot.domain.meetings.search import PieceKind
@@ -17,7 +18,7 @@ from bot.people.erasure import erase_expired
 from bot.ports import Transaction
 from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import MemberViewer
-from bot.requests import Args, Reply, Request
+from bot.requests import Reply, Request
 from bot.service.handler.service import NotForUs
 from store.schema.archive import archive
 from tests.crowd.screens import read_view

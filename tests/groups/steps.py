@@ -2,10 +2,11 @@
 
 from dataclasses import replace
 
+from bot.args import Args, split_command
 from bot.people import founding
 from bot.ports import Transaction
 from bot.reply_json import decode_reply
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.views import Card, Form
 from tests.rigs.communities import described, read_by_hand
 from tests.rigs.office import Office, as_form, read_untouched

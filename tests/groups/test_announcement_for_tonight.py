@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.commands.proposals import VARIANT_FIELD
 from bot.people.enrolment import enrol
 from bot.people.stopped_mail import set_mail_stopped
-from bot.requests import Args, split_command
 from bot.views import Several
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.mail_office import MailOffice

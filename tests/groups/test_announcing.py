@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.people.enrolment import enrol
-from bot.requests import Args, split_command
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.office import (

@@ -4,10 +4,11 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import ConversationKey, Reply, Request, split_command
+from bot.requests import ConversationKey, Reply, Request
 from tests.groups.steps import receive
 from tests.rigs.office import as_form, read_untouched
 from tests.rigs.reading import lines

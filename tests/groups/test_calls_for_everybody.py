@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.requests import Args, split_command
+from bot.args import Args, split_command
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.mail_office import MailOffice

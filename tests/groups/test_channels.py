@@ -2,8 +2,9 @@
 
 from datetime import UTC, datetime
 
+from bot.args import split_command
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import ConversationKey, Request, split_command
+from bot.requests import ConversationKey, Request
 from tests.rigs.office import Office
 from tests.rigs.reading import lines
 from tests.rigs.room import Room

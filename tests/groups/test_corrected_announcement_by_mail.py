@@ -5,8 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.people.stopped_mail import set_mail_stopped
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.views import Button
 from tests.crowd.screens import read_view
 from tests.rigs.mail_office import Letter, MailOffice

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.commands.proposals import OPEN_FORM_FIELD
-from bot.requests import Args, split_command
 from bot.views import Choice, Form
 from tests.groups.steps import guess, open_form, save_form
 from tests.rigs.office import REGISTRY, Office, as_card, as_form, find_group, read_untouched

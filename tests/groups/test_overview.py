@@ -2,8 +2,8 @@
 
 import pytest
 
+from bot.args import Args
 from bot.groups.cards import overview
-from bot.requests import Args
 from bot.views import Choice, Table
 from tests.rigs.office import as_form
 from tests.rigs.reading import lines

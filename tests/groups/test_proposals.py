@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.community_comparison import CommunityFileRefused
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState
 from bot.facts.missing import find_meeting_gaps
 from bot.people import founding
 from bot.ports import Transaction
-from bot.requests import Args, split_command
 from bot.views import to_plain_text
 from tests.groups.steps import founding_again
 from tests.rigs.office import Office, as_form, find_group, read_untouched

@@ -2,10 +2,11 @@
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.groups.groups import Role
 from bot.domain.groups.updates import ReportContent, ReportState
 from bot.groups.report_drafts import list_saved_reports
-from bot.requests import Reply, split_command
+from bot.requests import Reply
 from tests.groups.steps import guess, open_form, save_form
 from tests.rigs.office import as_card, as_form, find_group, read_untouched
 from tests.rigs.reading import lines

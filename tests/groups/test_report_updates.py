@@ -2,13 +2,14 @@
 
 import pytest
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.groups import reports
 from bot.domain.groups.updates import Update
 from bot.facts.reports import list_attached_updates, list_reports
 from bot.meetings.cards.briefing import collect_briefing
 from bot.meetings.cards.briefing_document import render_briefing_document
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button, Card, Form, Several
 from tests.groups.steps import open_form, save_form
 from tests.rigs.office import WORDS, as_form, read_untouched

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 
 import pytest
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
@@ -14,7 +15,6 @@ from bot.facts.missing import find_meeting_gaps
 from bot.facts.reports import list_reports
 from bot.ports import Transaction
 from bot.prompts.forecast import forecast_prompts
-from bot.requests import Args
 from bot.views import Button, Card, Form, Paragraph, Several
 from tests.groups.steps import save_form
 from tests.rigs.office import as_card, as_form, find_group, list_commands

@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 from adapters.formats.record import files
+from bot.args import split_command
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
 from bot.facts.groups import list_held_roles
-from bot.requests import split_command
 from manifest import verify
 from tests.rigs.club import Club
 from tests.rigs.office import Office, find_group

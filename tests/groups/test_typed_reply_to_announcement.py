@@ -5,8 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import ConversationKey, Request, split_command
+from bot.requests import ConversationKey, Request
 from bot.views import Card
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub

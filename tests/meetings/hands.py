@@ -1,7 +1,8 @@
 """Fills in the form of a decision, as a secretary does after a show of hands."""
 
+from bot.args import Args, split_command
 from bot.domain.meetings.decisions import Entry
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.views import Form
 from tests.crowd.screens import read_view
 from tests.rigs.office import Office, as_form, read_untouched

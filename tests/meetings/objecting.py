@@ -6,6 +6,7 @@ from pathlib import Path
 from adapters.clock import list_occurrences
 from adapters.formats.community import read_stored_community
 from adapters.program.setup_community import NewCommunity
+from bot.args import Args, split_command
 from bot.domain.people.people import Platform
 from bot.domain.votes.consensus import ConsensusCall
 from bot.domain.votes.votes import Result
@@ -13,7 +14,6 @@ from bot.facts.votes import read_consensus_call, read_vote
 from bot.meetings.calendar import plan_calendar
 from bot.people.founding import load_community
 from bot.ports.messenger import EMAIL_CONNECTION
-from bot.requests import Args, split_command
 from bot.views import Form, Several
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import Result, Vote
 from bot.facts.votes import read_vote
-from bot.requests import Args, split_command
 from bot.views import Choice
 from tests.meetings.noting import read_answer
 from tests.rigs.makers import PEOPLE, Makers

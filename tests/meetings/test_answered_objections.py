@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import IdentityKey, Platform, UnreachableReason
 from bot.domain.votes.votes import Result
 from bot.ports import Transaction
-from bot.requests import Args, split_command
 from bot.views import Card
 from bot.votes.restoring import begin_epoch
 from tests.crowd.screens import read_view

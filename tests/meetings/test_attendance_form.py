@@ -5,13 +5,14 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.meetings.attendance import Presence
 from bot.facts.meetings import read_meeting
 from bot.facts.participants import list_participants
 from bot.facts.quorum import count_present
 from bot.meetings.attendance_form import MAX_PEOPLE_PER_FORM
 from bot.ports import Transaction
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.views import Form, Several
 from tests.crowd.screens import read_view
 from tests.meetings.noting import HeldMeeting, read

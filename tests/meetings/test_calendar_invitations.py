@@ -9,12 +9,12 @@ from urllib.parse import unquote
 
 import pytest
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.facts.calendar_buttons import add_to_calendar_button
 from bot.facts.prompts import replan_prompts
 from bot.ports import Transaction
-from bot.requests import Args
 from tests.rigs.mail_office import Letter, MailOffice
 from tests.rigs.office import WORDS, Office, list_commands
 

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.people.people import Platform
-from bot.requests import Args
 from tests.crowd.screens import read_view
 from tests.rigs.makers import Makers
 from tests.votes.restores import restored

@@ -9,12 +9,13 @@ import pytest
 
 from adapters.formats.community import read_stored_community, write_community
 from adapters.web.parts.hall import describe_attendance
+from bot.args import Args, split_command
 from bot.domain.profiles import Roll, Secrecy
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.item_votes import choose_room_minutes
 from bot.facts.votes import read_vote
 from bot.people.enrolment import enrol
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.views import Form
 from bot.votes.cards.channel_message import render_channel_message
 from tests.crowd.screens import read_view

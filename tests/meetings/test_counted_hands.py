@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Source, SourceKind
 from bot.domain.meetings.hands import Headcount
@@ -16,7 +17,6 @@ from bot.facts.votes import read_vote
 from bot.meetings.cards.announcements import render_meeting_outcome
 from bot.meetings.cards.decisions import render_decision
 from bot.ports import Transaction
-from bot.requests import split_command
 from tests.crowd.screens import read_view
 from tests.meetings.hands import TOUR, correct, list_recorded, open_form, read_reply, record, submit
 from tests.meetings.noting import read, read_answer

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.requests import Args
+from bot.args import Args
 from bot.views import Button
 from tests.rigs.office import as_card
 from tests.rigs.room import Room, words

@@ -4,11 +4,12 @@ from datetime import timedelta
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.calendar_feeds import list_session_events
 from bot.meetings.cards.whereabouts import format_meeting_place
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from tests.rigs.office import WORDS, Office, add_person, as_form, read_untouched
 
 LINK = "https://meet.example.org/autumn"

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from adapters.formats.community import read_stored_community, write_community
+from bot.args import Args, split_command
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition
 from bot.domain.votes.votes import Result, Vote, VoteState
@@ -17,7 +18,6 @@ from bot.minutes.cards.full_text import render_edition
 from bot.minutes.content import parse_content
 from bot.people.merging import merge_members
 from bot.ports import Transaction
-from bot.requests import Args, split_command
 from bot.views import Card, Choice, Form
 from bot.votes.cards.channel_message import render_announcement, render_channel_message
 from tests.crowd.screens import read_view

@@ -4,8 +4,9 @@ from dataclasses import replace
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.reply_json import decode_reply
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from tests.meetings.noting import HeldMeeting
 from tests.rigs.digest import digests
 from tests.rigs.office import Office, as_card, as_form, read_untouched

@@ -1,6 +1,6 @@
 """The form that proposes an item offers only meetings whose agenda is open."""
 
-from bot.requests import Args
+from bot.args import Args
 from tests.rigs.office import Office, as_form, read_untouched
 
 

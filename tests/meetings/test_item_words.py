@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.reply_json import decode_reply
-from bot.requests import Args, split_command
 from tests.rigs.office import REGISTRY
 from tests.rigs.room import Room
 

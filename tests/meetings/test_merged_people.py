@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Attendance, Meeting
@@ -20,7 +21,6 @@ from bot.minutes.versions import publish_minutes
 from bot.people.enrolment import enrol
 from bot.people.merging import merge_members
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Card, Several
 from tests.meetings.noting import read_edition
 from tests.rigs.makers import Makers

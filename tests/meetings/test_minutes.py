@@ -9,6 +9,7 @@ import pytest
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
+from bot.args import Args
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, ErasureScope, MinutesPart, MinutesState
@@ -17,7 +18,6 @@ from bot.facts.minutes import read_minutes_state
 from bot.minutes.content import parse_content
 from bot.minutes.versions import draft_minutes, request_minutes_step_after_vote
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Button, Form
 from bot.votes.opening import open_vote
 from tests.meetings.noting import HeldMeeting, objected_and_moved, open_motion, read

@@ -2,9 +2,10 @@
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.facts.decisions import list_decisions
 from bot.reply_json import encode_reply
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.views import Form
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.office import as_form, read_untouched

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.community import OrganisationRow
 from bot.domain.meetings.minutes import Edition
 from bot.people.organisation_import import import_organisations
-from bot.requests import Args
 from tests.meetings.noting import HeldMeeting, read, read_answer
 from tests.meetings.planning import DAY, HOUR
 from tests.rigs.club import Club

@@ -2,9 +2,9 @@
 
 import pytest
 
+from bot.args import Args
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.minutes import Edition
-from bot.requests import Args
 from bot.views import Button, Choice, Form
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.office import WORDS, as_form, read_untouched

@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.meetings.meetings import Phase
@@ -9,7 +10,6 @@ from bot.domain.profiles import Body
 from bot.facts.meetings import find_phases
 from bot.facts.missing import MeetingGaps, find_meeting_gaps
 from bot.meetings.cards.tasks import list_preparation_gaps
-from bot.requests import Args
 from bot.views import Text, plain, to_plain_text
 from tests.rigs.office import HOME, WORDS
 from tests.rigs.room import Room

@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 
 from adapters.clock import list_occurrences
+from bot.args import Args, split_command
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import count_voting_members
 from bot.meetings.calendar import plan_calendar
 from bot.people.enrolment import enrol
-from bot.requests import Args, split_command
 from tests.meetings.noting import read_answer
 from tests.rigs.makers import FILE, Makers
 from tests.rigs.office import as_form, read_untouched

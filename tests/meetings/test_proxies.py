@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.meetings.hands import HandCount, Headcount, RaisedHands
 from bot.domain.votes.votes import Disclosure, Result, Vote, VoteState
 from bot.facts.vote_figures import count_choices, find_disclosure
 from bot.facts.votes import read_vote
 from bot.people.enrolment import enrol
-from bot.requests import Args, split_command
 from bot.views import Text, plain
 from tests.meetings.noting import read_answer
 from tests.rigs.makers import Makers

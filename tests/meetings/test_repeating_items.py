@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 from adapters.clock import list_occurrences
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Item, SourceKind
 from bot.facts.agenda import list_agenda_items, read_background
 from bot.meetings.calendar import plan_calendar
-from bot.requests import Args
 from bot.views import Form
 from tests.rigs.guessing import save
 from tests.rigs.makers import FILE, Makers

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.votes.votes import VoteState
 from bot.facts.votes import read_vote
-from bot.requests import Args, split_command
 from bot.views import Several
 from tests.meetings.noting import read, read_answer
 from tests.rigs.makers import Makers

@@ -4,11 +4,12 @@ from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
 
+from bot.args import Args, split_command
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.signing_in import sign_in
 from bot.ports.messenger import EMAIL_CONNECTION
-from bot.requests import Args, ConversationKey, Hints, Request, split_command
+from bot.requests import ConversationKey, Hints, Request
 from bot.views import Card
 from tests.crowd.screens import read_view
 from tests.rigs.mail_office import MailOffice

@@ -6,11 +6,12 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.enrolment import enrol
 from bot.ports import Transaction, Uncertain
-from bot.requests import Args, ConversationKey, Hints
+from bot.requests import ConversationKey, Hints
 from bot.views import Form, Several, to_plain_text
 from tests.rigs.club import Club
 from tests.rigs.office import Office, as_card, as_form

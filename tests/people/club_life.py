@@ -10,12 +10,13 @@ import yaml
 
 from adapters.text.catalogues import list_shipped_languages
 from adapters.web import session
+from bot.args import Args, split_command
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
-from bot.requests import Args, ConversationKey, Hints, Reply, split_command
+from bot.requests import ConversationKey, Hints, Reply
 from bot.views import (
     Actions,
     Card,

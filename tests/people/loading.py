@@ -9,7 +9,8 @@ from typer.testing import CliRunner, Result
 import bot.__main__ as root
 from adapters.program import cli
 from adapters.program.startup import Program
-from bot.requests import Args, Reply
+from bot.args import Args
+from bot.requests import Reply
 from bot.views import Code, Form, Span, Text, plain
 from tests.rigs.club import CLUB
 from tests.rigs.office import Office, as_form, read_untouched

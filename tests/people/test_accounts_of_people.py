@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.reply_json import encode_reply
-from bot.requests import Args
 from tests.rigs.club import Club
 from tests.rigs.finding import code_in
 from tests.rigs.reading import reads

@@ -6,11 +6,12 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.lookalikes import list_pairs
 from bot.facts.votes import count_voting_members
 from bot.people.closed_accounts import record_account_status
-from bot.requests import Args, Hints
+from bot.requests import Hints
 from bot.sending import rate_limits
 from bot.sending.buckets import Rate
 from bot.views import to_plain_text

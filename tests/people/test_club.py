@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from adapters.web import session
+from bot.args import Args, split_command
 from bot.domain.community import Charter
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
@@ -23,7 +24,6 @@ from bot.minutes.cards.persons import replace_labels_with_persons
 from bot.minutes.content import Content
 from bot.minutes.typed_names import hide_typed_names
 from bot.ports import Transaction
-from bot.requests import Args, split_command
 from bot.views import Element, Person
 from tests.people.club_life import list_lines, list_page_lines
 from tests.people.foreign_words import OF_MANDATES

@@ -11,10 +11,10 @@ from sqlalchemy import select
 
 from adapters.formats.record import files
 from adapters.text.catalogues import list_shipped_languages
+from bot.args import Args, split_command
 from bot.commands.params import format_example
 from bot.domain.expecting import expect
 from bot.domain.people.retention import ERASURE_DELAY
-from bot.requests import Args, split_command
 from bot.views import Button, Card
 from manifest import verify
 from store.schema.record import events

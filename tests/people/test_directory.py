@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.requests import Args, split_command
+from bot.args import Args, split_command
 from bot.views import Card, Form
 from tests.rigs.office import HOME, Office, add_person, as_card, list_commands
 from tests.rigs.timely import Timely

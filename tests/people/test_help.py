@@ -2,7 +2,8 @@
 
 import pytest
 
-from bot.requests import Args, Reply, split_command
+from bot.args import Args, split_command
+from bot.requests import Reply
 from bot.views import Actions, Card, Fields, Text, Typed
 from tests.rigs.office import REGISTRY, WORDS, Office, add_person, as_card, list_commands
 

@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 
 from adapters.text.catalogues import list_shipped_languages
+from bot.args import Args
 from bot.domain.people.names import is_same_name, number_name
 from bot.domain.people.people import Platform
 from bot.people.identities import make_placeholder_name
-from bot.requests import Args
 from tests.crowd.screens import read_view
 from tests.people.accounts_rig import Account, Community
 from tests.rigs.finding import code_in

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.votes.votes import Result
 from bot.facts.votes import count_voting_members, read_vote
 from bot.people.merging import merge_members
-from bot.requests import Args, split_command
 from tests.meetings.noting import read_answer
 from tests.rigs.makers import Makers
 from tests.rigs.office import as_form, read_untouched

@@ -9,12 +9,13 @@ from pathlib import Path
 import pytest
 
 from adapters.formats.community import CommunityErrors, read_community, write_community
+from bot.args import Args, split_command
 from bot.domain.community_comparison import CommunityFileRefused
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.founding import load_community
 from bot.people.merging import merge_members
 from bot.ports import Transaction
-from bot.requests import Args, ConversationKey, Hints, Request, split_command
+from bot.requests import ConversationKey, Hints, Request
 from tests.rigs.club import CLUB, Club
 from tests.rigs.office import Office, as_form, find_group, list_commands, read_untouched
 

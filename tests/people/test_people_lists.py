@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.groups.groups import GroupState
 from bot.domain.people.people import Platform
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Choice, Form
 from tests.people.loading import load, read, send, show
 from tests.rigs.club import Club

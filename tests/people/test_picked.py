@@ -6,10 +6,11 @@ from uuid import uuid4
 
 import pytest
 
+from bot.args import Args
 from bot.domain.people.people import IdentityKey
 from bot.facts.lookalikes import list_pairs
 from bot.facts.votes import count_voting_members
-from bot.requests import Args, ConversationKey, Hints, Reply, Request
+from bot.requests import ConversationKey, Hints, Reply, Request
 from bot.views import to_plain_text
 from tests.people.channel_club import HERE, LISTED, NewClub, list_options
 from tests.rigs.office import as_form, read_untouched

@@ -2,10 +2,11 @@
 
 from pathlib import Path
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people.workspaces import APP_REMOVED_REASON, leave_conversation
-from bot.requests import Args, ConversationKey, Request
+from bot.requests import ConversationKey, Request
 from tests.rigs.office import Office
 
 HERE = (Platform.TEAMS, "T1")

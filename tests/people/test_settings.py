@@ -2,9 +2,9 @@
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.people.people import Member
-from bot.requests import Args, split_command
 from tests.rigs.guessing import guess, save
 from tests.rigs.office import HOME, Office, as_card, as_form, read_untouched
 from tests.rigs.timely import Timely

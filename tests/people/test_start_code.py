@@ -6,12 +6,13 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.founding import appoint_first_secretaries
 from bot.people.start_codes import START_COMMAND_PATTERN, issue_start_code
 from bot.ports import Transaction
-from bot.requests import ConversationKey, Hints, Request, split_command
+from bot.requests import ConversationKey, Hints, Request
 from tests.rigs.office import WORDS, Office
 
 NEW_CLUB = """\

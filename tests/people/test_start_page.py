@@ -5,6 +5,7 @@ from math import ceil
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
@@ -12,7 +13,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.home.cards.to_do import PHONE_LINE_LENGTH, PHONE_LINES
 from bot.home.commands.why import MAX_BRIEF_REFUSAL_REASONS
 from bot.ports import Transaction
-from bot.requests import Args, ConversationKey, Request, split_command
+from bot.requests import ConversationKey, Request
 from bot.views import Actions, Text, plain
 from tests.rigs.office import Office, add_delegate, as_card, as_form, find_group
 from tests.rigs.outgoing import deliver

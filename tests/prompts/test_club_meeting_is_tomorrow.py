@@ -8,7 +8,7 @@ import pytest
 
 from adapters.formats.community import list_warnings, read_community
 from adapters.formats.community.writing import write_community
-from bot.requests import Args
+from bot.args import Args
 from bot.views import Form
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub

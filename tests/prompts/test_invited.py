@@ -8,6 +8,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Platform, UnreachableReason
@@ -16,7 +17,7 @@ from bot.people.signing_in import sign_in
 from bot.people.stopped_mail import set_mail_stopped
 from bot.ports import Gone, Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
-from bot.requests import Hints, split_command
+from bot.requests import Hints
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.mail_office import MailOffice

@@ -1,6 +1,7 @@
 """What would tell several people shows first who reads what, unless it is typed and can be undone."""
 
-from bot.requests import Args, Reply, split_command
+from bot.args import Args, split_command
+from bot.requests import Reply
 from bot.views import Form
 from tests.meetings.planning import now_is
 from tests.prompts.prompted import Coming

@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from bot.args import Args
 from bot.domain.meetings.minutes import MinutesStep
-from bot.requests import Args
 from tests.rights.world import GROUPS, World
 
 ROLES = (

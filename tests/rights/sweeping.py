@@ -4,13 +4,14 @@ import secrets
 from collections.abc import Iterator
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Command, Takes
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.ports import Transaction
 from bot.prompts import kinds
-from bot.requests import Args, ConversationKey, Request
+from bot.requests import ConversationKey, Request
 from tests.rights.routes import ROWS
 from tests.rights.web_client import Request as WebRequest
 from tests.rights.web_world import NAMES, WebWorld

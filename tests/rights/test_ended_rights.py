@@ -7,11 +7,12 @@ from pathlib import Path
 import pytest
 
 from adapters.web.messenger import WebMessenger
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address
-from bot.requests import Args, ConversationKey, Hints, Request
+from bot.requests import ConversationKey, Hints, Request
 from bot.views import Button, Card
 from tests.rigs.club import Club
 from tests.rigs.office import Office, add_person, as_card, list_commands

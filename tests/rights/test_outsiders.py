@@ -8,9 +8,9 @@ from itertools import product
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.policy import Action
 from bot.prompts import kinds
-from bot.requests import split_command
 from tests.rights import contents as c
 from tests.rights.routes import SECRETS
 from tests.rights.sweeping import ask, draw_messages, list_arguments

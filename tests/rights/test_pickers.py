@@ -5,13 +5,14 @@ from datetime import timedelta
 
 import pytest
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Platform
 from bot.domain.policy import depends_on_group
 from bot.domain.refusal import NotAllowed, Refusal
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.service.handler import runner
 from bot.views import Choice, Form, Input, Line
 from tests.rights.world import World

@@ -4,8 +4,8 @@ from datetime import timedelta
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.groups.groups import GroupState, GroupStep
-from bot.requests import Args, split_command
 from bot.views import Choice
 from tests.rigs.office import Office, as_card, as_form, find_group, read_untouched
 

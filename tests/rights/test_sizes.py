@@ -7,10 +7,11 @@ from dataclasses import replace
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.commands.command import Command
 from bot.domain.people.people import Platform
 from bot.reply_json import encode_reply
-from bot.requests import Args, Reply, Request, split_command
+from bot.requests import Reply, Request
 from tests.crowd.screens import read_view
 from tests.rights.world import World
 

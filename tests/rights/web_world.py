@@ -11,6 +11,7 @@ from adapters.web.messenger import WebMessenger
 from adapters.web.session import Session
 from adapters.web.stored_answers import Answer, store_answer
 from adapters.web.visits import Visit
+from bot.args import split_command
 from bot.domain.expecting import expect
 from bot.domain.files import StoredFile
 from bot.domain.groups.groups import Role
@@ -20,7 +21,7 @@ from bot.minutes.versions import draft_minutes
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.reply_json import encode_reply
-from bot.requests import Hints, Reply, split_command
+from bot.requests import Hints, Reply
 from tests.adapters.web.uploading import keep_file
 from tests.rights import contents
 from tests.rigs.finding import find_in

@@ -3,8 +3,9 @@
 from datetime import datetime, timedelta
 from pathlib import Path
 
+from bot.args import Args
 from bot.domain.people.people import Platform
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Form
 from tests.crowd.screens import read_view
 from tests.rigs.club import CLUB, Club

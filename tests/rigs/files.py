@@ -6,13 +6,14 @@ from pathlib import Path
 from sqlalchemy import func, select
 
 from adapters.uploads.storage import DatabaseFiles
+from bot.args import Args, split_command
 from bot.domain.files import MEGABYTE, StoredFile
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prose import Run, parse_plain_text
 from bot.files.downloads import FileDownloader
 from bot.ports.files import ByteStream
 from bot.ports.messenger import Connection
-from bot.requests import Args, ConversationKey, Download, Reply, Request, Written, split_command
+from bot.requests import ConversationKey, Download, Reply, Request, Written
 from bot.views import Button, Form
 from store.schema.files import file_chunks
 from tests.rigs.chat_club import ChatClub

@@ -2,9 +2,10 @@
 
 import secrets
 
+from bot.args import Args
 from bot.domain.people.people import IdentityKey, Platform
 from bot.reply_json import decode_reply
-from bot.requests import Args, ConversationKey, Reply, Request
+from bot.requests import ConversationKey, Reply, Request
 from bot.views import Form
 from tests.rigs.office import Office, read_untouched
 

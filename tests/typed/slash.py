@@ -5,9 +5,10 @@ from pathlib import Path
 from unittest.mock import patch
 from uuid import uuid4
 
+from bot.args import split_command
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import ConversationKey, Reply, Request, split_command
+from bot.requests import ConversationKey, Reply, Request
 from bot.service import dispatch
 from tests.rigs.office import Office, as_form, read_untouched
 

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import split_command
 from bot.home.aliases import DESTINATIONS, Alias
-from bot.requests import split_command
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.office import REGISTRY, Office, as_card, as_form, list_commands, read_untouched

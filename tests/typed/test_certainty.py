@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.requests import Args
+from bot.args import Args
 from tests.crowd.screens import read_view
 from tests.rigs.office import as_card
 from tests.typed.stage import Stage

@@ -5,9 +5,10 @@ from random import Random
 
 import pytest
 
+from bot.args import Args
 from bot.commands.periods import ParsedPeriod, split_period
 from bot.domain.expecting import expect
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Form
 from tests.rigs.office import Office, as_card, as_form, find_group, read_untouched
 from tests.rigs.reading import lines

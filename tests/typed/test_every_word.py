@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.commands.params import format_example
-from bot.requests import Args, split_command
 from bot.views import Card, Form
 from tests.rigs.office import REGISTRY, WORDS, as_form
 from tests.rigs.timely import Timely

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.commands.proposals import SENTENCE_FIELD
 from bot.home.cards.offers import DESTRUCTIVE_INTENTIONS, INTENTIONS_WITH_TEXT, OFFERS
-from bot.requests import Args
 from bot.views import Card, Prose, to_plain_text
 from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.commands.params import format_example
 from bot.domain.expecting import expect
 from bot.home.grammar import NOUNS
 from bot.home.listed_commands import is_listed
-from bot.requests import Args
 from bot.views import Button, Text, Typed
 from tests.crowd.screens import read_view
 from tests.rigs.makers import Makers

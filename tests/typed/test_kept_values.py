@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.requests import Args, split_command
+from bot.args import Args, split_command
 from tests.rigs.office import Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 

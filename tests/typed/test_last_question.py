@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.people.people import Platform
 from bot.ports.messenger import EMAIL_CONNECTION
 from bot.reply_json import encode_reply
-from bot.requests import Args, split_command
 from bot.views import Card
 from tests.prompts.prompted import Coming, Prompted
 from tests.rigs.office import Office, find_group

@@ -8,8 +8,9 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.reply_json import encode_reply
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Card, Element, Form, Text, plain
 from tests.rigs.office import REGISTRY, read_untouched
 from tests.typed.line_files import LINES, Line, lines

@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
+from bot.args import split_command
 from bot.commands.periods import ParsedPeriod, split_period
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.groups.reports import reduce_to_words
-from bot.requests import split_command
 from tests.rigs.office import HOME, Office, as_form, read_untouched
 from tests.rigs.reading import reads
 from tests.rigs.room import Room

@@ -4,10 +4,11 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.people.people import IdentityKey, Platform
 from bot.home.cards.offers import list_offers
 from bot.ports import Transaction
-from bot.requests import ConversationKey, Request, split_command
+from bot.requests import ConversationKey, Request
 from bot.service.parser.message import prepare_message
 from tests.crowd.screens import read_view
 from tests.rigs.office import REGISTRY, Office, as_card, list_commands

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.groups.groups import Role
-from bot.requests import Args, split_command
 from tests.crowd.screens import read_view
 from tests.rigs.mail_office import MailOffice
 from tests.rigs.office import as_form, list_commands, read_untouched

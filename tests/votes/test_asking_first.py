@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Result, VoteState
-from bot.requests import Args, split_command
 from bot.views import Choice, Form
 from tests.crowd.screens import read_view
 from tests.rigs.guessing import guess, save

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.profiles import Kind
 from bot.domain.votes.rule import Option
@@ -11,7 +12,6 @@ from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Unit
 from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Fields, Text, plain
 from bot.votes.cards.ballot_forms import PREVIEW_FIELD, FilledBallot, build_confirmation_form
 from tests.rigs.office import WORDS, Office, add_delegate, as_form

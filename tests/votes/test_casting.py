@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.args import Args
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.profiles import Kind, Secrecy
@@ -13,7 +14,7 @@ from bot.domain.votes.receipts import format_receipt
 from bot.domain.votes.rule import Option
 from bot.domain.votes.stamps import format_stamped_number
 from bot.ports import Transaction
-from bot.requests import Args, ConversationKey, Hints, Reply, Request
+from bot.requests import ConversationKey, Hints, Reply, Request
 from tests.rigs.office import Office, as_card
 from tests.store import scene
 from tests.votes.voters import PLACES, add_voters, list_choices, open_home_vote, start_vote

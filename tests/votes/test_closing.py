@@ -5,13 +5,13 @@ from datetime import timedelta
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.counting.random_draw import hash_commitment
 from bot.domain.expecting import expect
 from bot.domain.profiles import Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.spelling import hash_json
 from bot.domain.votes.votes import Result, VoteState
 from bot.ports import Transaction
-from bot.requests import Args, split_command
 from bot.views import Form
 from bot.votes.opening import schedule_vote
 from tests.rigs.office import list_commands

@@ -5,11 +5,11 @@ from datetime import timedelta
 import pytest
 
 from adapters.formats import community
+from bot.args import Args
 from bot.domain.community import choose_name
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import VoteState
 from bot.reply_json import decode_reply
-from bot.requests import Args
 from tests.rigs.communities import described
 from tests.rigs.finding import find_in
 from tests.rigs.office import Office, as_form, list_commands

@@ -4,11 +4,11 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.groups.groups import Role
 from bot.domain.instants import parse_postponement
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import VoteState
-from bot.requests import Args, split_command
 from tests.rigs.office import add_delegate, as_form, find_group
 from tests.rigs.timely import Timely
 from tests.votes import running

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.votes.votes import VoteState
-from bot.requests import split_command
 from bot.votes.commands import extending
 from tests.rigs.timely import Timely
 from tests.store.scene import waiting

@@ -12,6 +12,7 @@ import pytest
 
 from adapters.encryption.signer import Signer
 from adapters.formats.record import files
+from bot.args import Args, split_command
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.ballots import CastOutcome
@@ -24,7 +25,6 @@ from bot.ports import Transaction
 from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import EVERYTHING
 from bot.ports.votes import Turnout
-from bot.requests import Args, split_command
 from bot.views import plain
 from bot.votes.cards.questions import describe_who_decides
 from manifest import verify

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from bot.requests import Args
+from bot.args import Args
 from tests.rigs.timely import Timely
 from tests.votes.running import begin
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.votes.quick_polls import DEFAULT_POLL_DURATION, PollSettings, QuickPoll
-from bot.requests import Args
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.office import as_form

@@ -5,11 +5,12 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Platform
 from bot.ports import Transaction
-from bot.requests import Args, ConversationKey, split_command
+from bot.requests import ConversationKey
 from tests.crowd.screens import read_view
 from tests.rigs.mail_office import MailOffice
 from tests.rigs.office import find_group

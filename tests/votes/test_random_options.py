@@ -11,10 +11,10 @@ from typing import NamedTuple
 import pytest
 
 from adapters.web.api.posts import NewPoll
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.tools.tokens import MAX_POSTS_PER_DAY, TokenUse
 from bot.domain.votes.quick_polls import DEFAULT_POLL_DURATION, QuickPoll
-from bot.requests import Args
 from tests.rigs.office import Office
 from tests.votes.voters import get_vote
 

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.meetings.sessions import Sitting
 from bot.people.enrolment import enrol
 from bot.ports import Transaction
 from bot.ports.rosters import ChannelAccess
-from bot.requests import split_command
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 

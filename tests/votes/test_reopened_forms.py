@@ -19,9 +19,9 @@ from adapters.web import forms as intake
 from adapters.web.render import HiddenFields, Renderer
 from adapters.web.render import Reader as WebReader
 from adapters.web.templating import make_environment
+from bot.args import Args
 from bot.domain.counting.choices import build_option_key
 from bot.domain.people.delegations import Rank
-from bot.requests import Args
 from bot.views import Form
 from tests.rigs.office import WORDS, Office, as_form
 from tests.scenarios.pages import Page

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
 from bot.reply_json import encode_reply
-from bot.requests import Args
 from bot.service.diagnosis.findings import Problem
 from bot.service.diagnosis.problems import find_problems
 from tests.rigs.communities import described

@@ -7,8 +7,9 @@ from pathlib import Path
 import pytest
 
 from adapters.web import session
+from bot.args import split_command
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import Hints, split_command
+from bot.requests import Hints
 from tests.crowd.screens import read_view
 from tests.rights.web_client import Request, WebClient
 from tests.rights.web_world import Credentials

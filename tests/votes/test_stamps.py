@@ -7,11 +7,12 @@ from types import SimpleNamespace
 
 import pytest
 
+from bot.args import Args, split_command
 from bot.domain.expecting import expect
 from bot.domain.votes.rule import Option
 from bot.domain.votes.stamps import STAMP_FIELD
 from bot.ports import Transaction
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.views import Button, Card, Form
 from tests.rigs.office import Office, as_form
 from tests.rigs.room import words

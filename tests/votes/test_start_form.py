@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import Args
 from bot.domain.profiles import Kind, Secrecy
 from bot.reply_json import decode_reply
-from bot.requests import Args
 from bot.views import Card, Choice, Form
 from tests.rigs.club import Club
 from tests.rigs.office import Office, as_form

@@ -2,11 +2,11 @@
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.people.people import Member
 from bot.people.merging import merge_members
 from bot.ports import Transaction
 from bot.ports.votes import Turnout
-from bot.requests import split_command
 from tests.rigs.makers import FILE, Makers
 from tests.rigs.office import Office
 from tests.rigs.timely import Timely

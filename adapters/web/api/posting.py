@@ -14,6 +14,7 @@ from adapters.web.api.posts import JSON_FIELD_BY_PARAMETER, PLENARY_ALIAS, Post
 from adapters.web.api.resources import InvalidParameter
 from adapters.web.api.schemas import Created
 from adapters.web.site import Site
+from bot.args import Args
 from bot.commands.access import find_actor
 from bot.domain.keys import Key, split_key
 from bot.domain.people.people import Platform
@@ -21,7 +22,7 @@ from bot.domain.spelling import hash_text
 from bot.domain.tools.tokens import MAX_POSTS_PER_DAY, DailyLimitReached, KeyReused, Token, TokenUse
 from bot.ports import CommitUnknown, Transaction
 from bot.ports.viewers import COMMON
-from bot.requests import Args, ConversationKey, Reply, Request
+from bot.requests import ConversationKey, Reply, Request
 from bot.views import Card, to_plain_text
 
 MAX_BODY_BYTES = 64 * 1024

@@ -26,6 +26,7 @@ from adapters.web.render import FORM_WITH_FILES_PATH
 from adapters.web.site import Site
 from adapters.web.uploads import Upload, Uploads, predict_problems
 from adapters.web.visits import RELATIVE_BASE_URL, Visit
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.files import MAX_FILE_BYTES, FileProblem, StoredFile
 from bot.domain.keys import Key
@@ -41,7 +42,7 @@ from bot.home.commands.files import ADD_FILE_COMMAND
 from bot.home.file_rights import is_withdrawn
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Card, Text
 
 _NO_SPACE_TITLES = {

@@ -27,9 +27,9 @@ from adapters.web.parts.agenda_editor import UnsavedAgenda
 from adapters.web.site import Site
 from adapters.web.submissions import run_and_respond
 from adapters.web.visits import Visit, sanitise_path
+from bot.args import Args
 from bot.domain.text_limits import truncate_refused_text
 from bot.ports import CommitUnknown, Overloaded
-from bot.requests import Args
 
 _CONTROL_FIELDS = ("token", "once", "back", "press", "go")
 """The fields that are not passed to the command `save-agenda`.

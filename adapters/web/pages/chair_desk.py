@@ -21,13 +21,13 @@ from adapters.web.parts.chair_desk import build_notes
 from adapters.web.site import Site
 from adapters.web.submissions import run_and_respond
 from adapters.web.visits import Content, Visit, sanitise_path
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.markdown_writing import normalise_pasted_text
 from bot.domain.meetings.notes import list_additions
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import truncate_refused_text
 from bot.ports import CommitUnknown, Overloaded, Transaction
-from bot.requests import Args
 from bot.views import Card, Text, plain
 
 

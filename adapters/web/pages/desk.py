@@ -20,6 +20,7 @@ from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
 from adapters.web.submissions import run_and_respond
 from adapters.web.visits import Visit
+from bot.args import Args
 from bot.domain.people.list_samples import ORGANISATIONS_HEADER
 from bot.domain.people.list_tables import MAX_LIST_LENGTH, TOO_LARGE_PROBLEM
 from bot.domain.tables import ListRefused
@@ -27,7 +28,7 @@ from bot.people.cards import organisation_import
 from bot.people.commands.organisation_import import CODE_PAGE_FIELD, FROM_PAGE_FIELD, SHEETS_FIELD
 from bot.prompts.cards import desk as cards
 from bot.prompts.commands.desk import build_desk
-from bot.requests import Args, Reply
+from bot.requests import Reply
 
 
 def routes(site: Site) -> list[Route]:

@@ -35,6 +35,7 @@ from adapters.web.parts.vote_panel import build_vote_row
 from adapters.web.site import Site
 from adapters.web.snapshot_cache import build_once
 from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
+from bot.args import NAMED_VALUES_MARKER
 from bot.domain.instants import to_local
 from bot.domain.meetings.meeting_progress import Progress, can_be_edited, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
@@ -73,7 +74,6 @@ from bot.minutes.cards.item_names import name_item
 from bot.minutes.readers import find_members_version
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import NAMED_VALUES_MARKER
 from bot.views import Actions, Element, Style, join_facts
 
 DAY = timedelta(days=1)

@@ -7,6 +7,7 @@ from starlette.routing import Route
 
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
+from bot.args import Args
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
@@ -19,7 +20,6 @@ from bot.people.stopped_mail import STOP_ALL_ARGUMENT, has_emails_to_stop
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.cards.reminders import render_reminder_settings
-from bot.requests import Args
 from bot.views import Button, Text
 
 

@@ -18,6 +18,7 @@ from adapters.text.times import format_local_short_day
 from adapters.web.refused_forms import refill_form
 from adapters.web.site import Site
 from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
+from bot.args import Args
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.files import MAX_ATTACHED_FILES
@@ -37,7 +38,6 @@ from bot.groups.cards.news_requests import describe_silent_count, request_update
 from bot.groups.news_requests import find_request_audience
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Form, Style, Text
 
 BADGE_TONES: Mapping[ReportState | None, str] = {

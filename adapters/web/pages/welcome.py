@@ -9,13 +9,13 @@ from adapters.web.answers import Answer
 from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import can_be_joined
 from bot.facts.people import describe_affiliation
 from bot.groups.cards.joining import find_purpose
 from bot.home.cards.start import explain_plenary
 from bot.ports import Transaction
-from bot.requests import Args
 
 _GROUP_FIELD_PREFIX = "group-"
 """Each group's checkbox is named with this prefix and the group's slug."""

@@ -8,6 +8,7 @@ Treasurer, need not be in the community file: `elect` creates their seats. Other
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_other_form
@@ -38,7 +39,7 @@ from bot.elections.stages import end_nominations
 from bot.facts.elections import list_current_votes, name_candidate
 from bot.facts.meetings import find_current_meeting
 from bot.phrases import gettext_noop
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Form
 from bot.votes.second_profiles import render_second_profiles
 

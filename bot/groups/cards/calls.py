@@ -10,6 +10,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from urllib.parse import urlsplit
 
+from bot.args import IN_PLACE_FIELD, Args
 from bot.domain.calendar_events import Event
 from bot.domain.groups.call_series import Series
 from bot.domain.groups.calls import EARLY_JOIN_WINDOW, START_NOTICE_WINDOW, Call
@@ -27,7 +28,6 @@ from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.overtaken import mark_outdated
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import IN_PLACE_FIELD, Args
 from bot.views import (
     Actions,
     Button,

@@ -17,6 +17,7 @@ from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
+from bot.args import Args
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
@@ -38,7 +39,6 @@ from bot.notifications.overtaken import mark_outdated
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Asks, Button, Card, Prose, Spans, Text, TextAnswer, join_sentences
 
 

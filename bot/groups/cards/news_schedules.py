@@ -8,6 +8,7 @@ In the names of classes and commands, “news” means updates.
 from collections.abc import Mapping
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.access import MemberActor
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import ACTIVE_STATES, Group
@@ -24,7 +25,6 @@ from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Actions, Asks, Button, Card, Element, Spans, Style, Text, TextAnswer, join_sentences
 
 

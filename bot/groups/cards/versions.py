@@ -7,6 +7,7 @@ endorse.
 from collections.abc import Iterable
 from urllib.parse import urlsplit
 
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.groups.outputs import Output, Translation
 from bot.domain.groups.updates import Update
@@ -18,7 +19,6 @@ from bot.files.attaching import build_file_id_args
 from bot.groups.cards.replies import reply_button
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, join_facts
 from bot.votes.cards.endorsements import describe_endorsement, describe_shared_note, name_version
 from bot.votes.cards.version_files import name_translation, render_version_file

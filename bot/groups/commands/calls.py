@@ -12,6 +12,7 @@ same day when it is pressed.
 from collections.abc import Mapping
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import StoredValues
 from bot.commands.context import Context
 from bot.commands.days import count_day_words
@@ -61,7 +62,7 @@ from bot.groups.forms import build_group_form, find_named_group, list_managed_gr
 from bot.groups.later_calls import format_call_reference
 from bot.groups.lifecycle import reactivate_group
 from bot.phrases import gettext_noop
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Form, Strong
 
 router = Router()

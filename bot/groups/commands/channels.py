@@ -13,6 +13,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
@@ -31,7 +32,7 @@ from bot.groups import channel_privacy, channel_requests
 from bot.groups.channel_requests import ChannelAllowed, ChannelRequest, ChannelRequested
 from bot.ports.people import Conversation
 from bot.privacy import channels as links
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Form, Strong
 
 router = Router()

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from urllib.parse import urlsplit
 
+from bot.args import Args
 from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, open_other_form
@@ -22,7 +23,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.groups.cards.overview import render_links
 from bot.groups.forms import MANAGED_GROUP_PARAM
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Form, Link
 
 router = Router()

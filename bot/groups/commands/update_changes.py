@@ -15,6 +15,7 @@ changes. `Key.POSTED` means the update as its author sees it, and `Key.OPENED` a
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
+from bot.args import IN_PLACE_FIELD, Args
 from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
@@ -52,7 +53,7 @@ from bot.groups.commands.new_update import (
 )
 from bot.groups.commands.updates import require_update
 from bot.groups.report_drafts import list_copying_reports
-from bot.requests import IN_PLACE_FIELD, Args, Reply
+from bot.requests import Reply
 from bot.views import Element, Form, Style
 from bot.votes.cards.endorsements import render_output
 from bot.votes.missing_file import list_endorsement_requests

@@ -1,5 +1,6 @@
 """Replies to command names from other bots, such as “undo”, where no single command does the same."""
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.profiles import Kind
@@ -8,7 +9,7 @@ from bot.facts.to_do import list_own_votes
 from bot.facts.votes import find_own_ballot
 from bot.home.aliases import Alias
 from bot.home.grammar import Verb
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Actions, Element, Typed
 from bot.votes.cards.questions import describe_question
 

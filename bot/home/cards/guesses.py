@@ -24,6 +24,7 @@ A command has `stored` values if it edits something that exists. A parameter's `
 
 from collections.abc import Mapping, Sequence
 
+from bot.args import Args
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.fitting import CHOICE_TYPES, FREE_TEXT_TYPES
@@ -34,7 +35,7 @@ from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.home.cards.offers import Offer
 from bot.home.listed_commands import is_in_use
 from bot.phrases import Localizer
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button
 
 _ESSENTIAL_KINDS: Mapping[str, tuple[Takes, ...]] = {

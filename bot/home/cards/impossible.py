@@ -10,6 +10,7 @@ impossible for everybody. Others are only impossible for readers who lack the pe
 
 from collections.abc import Mapping
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.rich_text import convert_to_markdown
@@ -19,7 +20,7 @@ from bot.facts.groups import list_postable_groups
 from bot.home.cards.guesses import can_use_offer, contact_secretariat_button
 from bot.home.cards.offers import OFFERS, Offer
 from bot.phrases import gettext_noop
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice
 
+from bot.args import Args
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, format_form_title, format_submit_label
@@ -27,7 +28,7 @@ from bot.groups.commands.new_update import show_posted_update
 from bot.groups.destinations import find_usual_group, list_sender_groups, require_postable_group
 from bot.home.cards import documents as cards
 from bot.home.documents import Document, list_documents
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button, Form, Style
 
 router = Router()

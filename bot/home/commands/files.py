@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.args import Args
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
@@ -49,7 +50,7 @@ from bot.groups.commands.update_changes import require_editable_update
 from bot.groups.publishing import add_files
 from bot.home.commands.documents import ADD_DOCUMENT_COMMAND, list_groups_for_documents
 from bot.meetings.commands import backgrounds
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Asks, Button, Text, TextAnswer
 
 router = Router()

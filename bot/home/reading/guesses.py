@@ -14,6 +14,7 @@ something. Other offers become the buttons next to it, its `alternatives`.
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Command
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
@@ -49,7 +50,7 @@ from bot.home.reading.sentence import Sentence
 from bot.reading.intents import Intent, read_as_press
 from bot.reading.line import MAX_PARSED_LENGTH, Line
 from bot.reading.wishes import find_names
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button
 
 _MAX_GUESS_BUTTONS = 3

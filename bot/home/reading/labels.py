@@ -17,6 +17,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
 
+from bot.args import Args
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.fitting import FREE_TEXT_TYPES
@@ -30,7 +31,7 @@ from bot.phrases import ButtonLabel
 from bot.reading import commands, wishes
 from bot.reading.intents import Intent, ParseResult, read_as_press
 from bot.reading.line import Line
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button
 
 _Words = tuple[str, ...]

@@ -10,6 +10,7 @@ question's button runs the command again.
 from collections.abc import Mapping
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
@@ -28,7 +29,7 @@ from bot.meetings.commands.session_changes import build_schedule_buttons
 from bot.meetings.meeting_choice import MEETING_PARAM, require_coming_meeting
 from bot.meetings.rescheduling import announce_changes
 from bot.meetings.sittings import ZONE_PARAM
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Form, Strong, Style
 
 router = Router()

@@ -4,6 +4,7 @@ The question appears as a notification, and on the desk, which is the secretaria
 is true until the question is settled. A sent notification then shows the outcome, from `render_expired`.
 """
 
+from bot.args import Args
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.people.people import Member, UnreachableReason
 from bot.domain.policy import Action
@@ -14,7 +15,6 @@ from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, ToDo
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import Args
 from bot.views import Actions, Button, Card, Element, Spans, Strong, Style
 
 

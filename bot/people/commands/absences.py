@@ -11,6 +11,7 @@ rolls back what the handler has written.
 from collections.abc import Mapping
 from datetime import datetime, time, timedelta
 
+from bot.args import Args
 from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
@@ -27,7 +28,7 @@ from bot.domain.refusal import Refusal
 from bot.facts.people import list_fellow_delegates
 from bot.people.absences import change_absence, format_last_day, plan_absence
 from bot.people.cards.absences import render_alternate, summarise_voting_positions
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button, Form, Style, Text
 
 router = Router()

@@ -10,6 +10,7 @@ An account is *closed* if Slack or Teams has deactivated it. `invite_named_perso
 
 from collections.abc import Sequence
 
+from bot.args import Args
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import ORGANISATION_PARAM, PERSON_PARAM, suggest_example
@@ -34,7 +35,7 @@ from bot.people.cards.lookalikes import render_pair, render_profile
 from bot.people.cards.unreachable import invite_next_button
 from bot.people.enrolment import enrol
 from bot.people.unreachable import list_next_unreachable
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button, Code, Element, Strong, Style, Text
 
 router = Router()

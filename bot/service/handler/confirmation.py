@@ -19,6 +19,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
 
+from bot.args import Args
 from bot.commands.command import Takes
 from bot.commands.context import ArgumentValue, Context
 from bot.commands.fitting import CHOICE_TYPES
@@ -49,7 +50,7 @@ from bot.files.attaching import build_file_id_args, list_offered_ids
 from bot.notifications.notification import MessageEdit
 from bot.notifications.reach import render_reach
 from bot.prompts.previews import preview_messages, render_readers_and_titles, select_deliverable
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.service.handler.special_cases import COMMANDS_SHOWING_TIME_ZONES
 from bot.views import Button, Element, Form, Paragraph, Several, Style
 

@@ -14,6 +14,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import StoredValues
 from bot.commands.context import Context
 from bot.commands.forms import describe_values, open_form, read_stored_values
@@ -25,7 +26,7 @@ from bot.commands.seen_values import (
 )
 from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.refusal import Refusal
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.service.handler.special_cases import keep_other_version_button
 from bot.views import Element, Prose, Style, Text, plain
 

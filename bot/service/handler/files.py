@@ -10,6 +10,7 @@ has `downloads` for those that can be fetched. `request.origin` identifies the m
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.domain.expecting import expect
@@ -30,7 +31,7 @@ from bot.files.corrected_files import drop_questions_about
 from bot.groups.output_files import offer_replacement_file
 from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import EVERYTHING
-from bot.requests import Args, Download, Reply, Request
+from bot.requests import Download, Reply, Request
 from bot.service.handler.service import Service
 from bot.service.messages.live_answers import add_answer_slot
 from bot.service.parser.captions import list_pending_file_ids

@@ -11,6 +11,7 @@ A `Form` has paragraphs above its inputs (`intro`), hidden fields (`args`), inpu
 from collections.abc import Mapping
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.forms import open_form
 from bot.commands.left_out import add_left_out_notes
@@ -20,7 +21,7 @@ from bot.commands.values import replace_mentions, resolve_values
 from bot.domain.prose import MAX_RICH_TEXT_LENGTH
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.files.attaching import carry_files
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.service.handler.error_replies import list_refusal_buttons
 from bot.service.handler.special_cases import render_vote_intro
 from bot.views import Element, Form, Style, join_facts, join_sentences

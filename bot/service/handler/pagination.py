@@ -22,10 +22,11 @@ from dataclasses import replace
 from itertools import chain
 from typing import assert_never
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.domain.prose import Lines, ProseLine, Run, split_tables
 from bot.domain.spelling import hash_text, read_number
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import (
     Actions,
     Card,

@@ -22,9 +22,10 @@ It decides by these fields:
 
 from dataclasses import replace
 
+from bot.args import IN_PLACE_FIELD, Args
 from bot.commands.command import Command
 from bot.commands.proposals import AGREEMENT_FIELD, OPEN_FORM_FIELD
-from bot.requests import IN_PLACE_FIELD, TYPED_LINE_COMMAND, Args, Reply, Request
+from bot.requests import TYPED_LINE_COMMAND, Reply, Request
 from bot.views import Form
 
 

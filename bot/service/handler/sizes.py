@@ -6,6 +6,7 @@ This only bounds the work. Each command still checks its own, lower limits.
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
+from bot.args import Args, split_command
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Registry
@@ -15,7 +16,7 @@ from bot.domain.text_limits import (
     build_length_refusal,
     truncate_refused_text,
 )
-from bot.requests import Args, Reply, Request, split_command
+from bot.requests import Reply, Request
 from bot.service.handler.error_replies import build_refusal_reply
 from bot.service.handler.unsaved_texts import list_quotable_texts, quote_texts
 

@@ -7,6 +7,7 @@ too slow to render sent messages again.
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
+from bot.args import Args
 from bot.commands.access import MemberActor
 from bot.commands.command import Command
 from bot.commands.context import Context
@@ -18,7 +19,7 @@ from bot.domain.people.people import Identity, IdentityKey, Member, Platform
 from bot.phrases import Localizers, fit_localizers
 from bot.ports import Transaction
 from bot.ports.votes import Seals
-from bot.requests import Args, ConversationKey, Request
+from bot.requests import ConversationKey, Request
 from bot.service.after_vote import AFTER_VOTE_HOOKS
 from bot.views import Button
 

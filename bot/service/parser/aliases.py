@@ -12,6 +12,7 @@ from collections.abc import Callable, Mapping
 from datetime import timedelta
 from functools import partial
 
+from bot.args import Args
 from bot.commands.command import Takes
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.policy import Action
@@ -25,7 +26,6 @@ from bot.home.grammar import NOUNS, Verb, list_usable_routes
 from bot.reading.forms import read_as_form
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
-from bot.requests import Args
 from bot.service.parser.message import prepare_message
 from bot.service.parser.new_things import read_new_thing
 from bot.service.parser.pairs import begins_with_bot_term, index_translations, slice_words

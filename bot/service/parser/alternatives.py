@@ -11,6 +11,7 @@ are empty if the button does not apply. A command that `answers_questions` only 
 
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.commands.fitting import ParseAttempt
@@ -23,7 +24,7 @@ from bot.facts.votes import list_open_votes
 from bot.home.listed_commands import is_in_use
 from bot.phrases import Localizers
 from bot.reading.intents import Intent, ParseResult
-from bot.requests import PROPOSE_LINE_COMMAND, Args, Reply
+from bot.requests import PROPOSE_LINE_COMMAND, Reply
 from bot.service.parser.message import Message
 from bot.views import Actions, Button, Form, Style
 

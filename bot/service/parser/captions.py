@@ -11,6 +11,7 @@ while that message asks the sender to confirm their own last message. `proposed`
 
 from dataclasses import replace
 
+from bot.args import FILE_IDS_FIELD, Args
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.files import parse_file_ids
@@ -23,7 +24,7 @@ from bot.groups.commands.outputs import publish_output_button
 from bot.groups.reading import list_reply_offers
 from bot.home.commands.files import OFFER_FILES_COMMAND
 from bot.reading.intents import Intent
-from bot.requests import FILE_IDS_FIELD, Args, Reply
+from bot.requests import Reply
 from bot.views import Button
 
 _POST_PREVIEW_COMMANDS = ("post-update", "join-and-post")

@@ -11,6 +11,7 @@ or a `Reply` that asks back. `request.origin` identifies the chat message, even 
 from contextlib import suppress
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.commands.fitting import Fitter
@@ -29,7 +30,7 @@ from bot.ports import Transaction
 from bot.reading.commands import read_command
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
-from bot.requests import Args, Reply, Request
+from bot.requests import Reply, Request
 from bot.service.parser.alternatives import POSTING_COMMANDS
 from bot.service.parser.typed_lines import read_line
 from bot.votes.choices import build_ballot_reader

@@ -18,6 +18,7 @@ because the line `is_addressed`: it follows `/wg` or a mention of Plenary.
 
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.fitting import ParseAttempt
 from bot.domain.policy import can_be_allowed
 from bot.home.listed_commands import is_in_use
@@ -26,7 +27,7 @@ from bot.meetings.reading import find_marked_note
 from bot.reading import commands, wishes
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.service.parser.alternatives import POSTING_COMMANDS, offer_literal_command
 from bot.service.parser.conversations import read_awaited_reply, read_in_conversation
 from bot.service.parser.message import Message

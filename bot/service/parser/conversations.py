@@ -4,6 +4,7 @@
 to an update, it awaits a reply. The sender's next text is then proposed as that reply.
 """
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
@@ -11,7 +12,6 @@ from bot.groups.cards.replies import REPLY_COMMAND
 from bot.meetings.reading import read_note
 from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.requests import Args
 from bot.views import Button
 
 

@@ -11,6 +11,7 @@ in any order.
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.args import Args, split_command
 from bot.commands.command import Command, Takes
 from bot.commands.fitting import FREE_TEXT_TYPES, ParseAttempt
 from bot.commands.forms import format_form_title
@@ -21,7 +22,6 @@ from bot.home.reading.sentence import Sentence
 from bot.reading.forms import list_unknown_flags, read_as_form, read_unknown_flag
 from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.requests import Args, split_command
 from bot.service.parser.pairs import Pair
 from bot.views import Button
 from bot.votes.reading.polls import read_poll

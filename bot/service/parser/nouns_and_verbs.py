@@ -18,6 +18,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.args import Args, split_command
 from bot.commands.command import Takes
 from bot.commands.context import Context
 from bot.commands.preconditions import predict_refusal
@@ -30,7 +31,7 @@ from bot.reading import wishes
 from bot.reading.forms import FLAG_PREFIX
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.service.parser.new_things import read_new_thing, read_whole_update
 from bot.service.parser.pairs import Pair, count_naming_words, find_pair, find_verb
 from bot.views import Style

@@ -3,6 +3,7 @@
 The result is an `Intent`: a command with its arguments, which must be confirmed unless it `is_certain`.
 """
 
+from bot.args import Args
 from bot.domain.dates import shorten_units
 from bot.domain.instants import expand_minutes_unit, format_local_time, is_shift, parse_new_time
 from bot.domain.spelling import fold_text, read_number
@@ -10,7 +11,6 @@ from bot.domain.votes.quick_polls import QuickPoll
 from bot.reading.forms import read_as_form
 from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.requests import Args
 from bot.service.parser.pairs import index_translations
 from bot.votes.commands.poll_lookup import may_see_poll
 

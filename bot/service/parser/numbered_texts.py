@@ -6,8 +6,8 @@ is certain to be one only if a capital letter, a colon or quotation marks set th
 
 import re
 
+from bot.args import Args, split_command
 from bot.reading.intents import Intent
-from bot.requests import Args, split_command
 from bot.service.parser.alternatives import offer_literal_command
 from bot.service.parser.message import Message
 

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from functools import cache
 
+from bot.args import Args, split_command
 from bot.commands.command import Takes
 from bot.commands.registry import Registry
 from bot.domain.spelling import fold_text, read_number
@@ -19,7 +20,6 @@ from bot.home.grammar import NOUNS, Verb
 from bot.reading.commands import strip_courtesy
 from bot.reading.forms import FLAG_PREFIX
 from bot.reading.line import Line
-from bot.requests import Args, split_command
 
 VERBS_WITH_SYNONYMS = (Verb.LIST, Verb.SHOW, Verb.NEW, Verb.EDIT, Verb.CLOSE, Verb.DELETE)
 """For these verbs the catalogues also have the words of other bots, under “other verb”."""

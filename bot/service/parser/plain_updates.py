@@ -3,12 +3,12 @@
 Such a line can mean nothing else, so it skips the other parsers, which take longer than posting the update.
 """
 
+from bot.args import Args, split_command
 from bot.commands.fitting import Fitter
 from bot.domain.spelling import fold_text
 from bot.groups.commands.new_update import UPDATE_TEXT_PARAM
 from bot.reading.forms import ANY_FLAG
 from bot.reading.intents import Intent
-from bot.requests import Args, split_command
 
 
 def read_plain_update(typed: str, fitter: Fitter) -> Intent | None:

@@ -20,6 +20,7 @@ that asks back, or None. An intent must be confirmed unless it `is_certain`.
 
 from dataclasses import replace
 
+from bot.args import Args, split_command
 from bot.commands.command import Takes
 from bot.commands.fitting import ParseAttempt
 from bot.commands.rich_text import convert_to_markdown
@@ -33,7 +34,7 @@ from bot.people.reading import read_invitation
 from bot.reading import commands, wishes
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import MAX_PARSED_LENGTH, Line
-from bot.requests import Args, Reply, split_command
+from bot.requests import Reply
 from bot.service.parser.alternatives import (
     POSTING_COMMANDS,
     build_form_button,

@@ -20,12 +20,13 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.domain.spelling import fold_text
 from bot.facts.questions import NEVER_MIND_BUTTON, Question, find_question
 from bot.reading.intents import Intent, ParseResult, answer_proposal, read_as_press
 from bot.reading.line import Line
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.service.parser.button_labels import find_no_update_button, list_questions, read_label
 from bot.service.parser.conversations import offer_awaited_reply, read_awaited_reply
 from bot.service.parser.last_questions import find_replied_card

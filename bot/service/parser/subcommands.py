@@ -12,13 +12,13 @@ a noun or an alias.
 
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Takes
 from bot.commands.fitting import FREE_TEXT_TYPES, ParseAttempt
 from bot.domain.spelling import fold_text, read_number
 from bot.home.grammar import NOUNS, Verb
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
-from bot.requests import Args
 from bot.service.parser.alternatives import offer_literal_command
 from bot.service.parser.message import Message
 from bot.service.parser.new_things import read_new_thing

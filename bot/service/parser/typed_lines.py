@@ -8,6 +8,7 @@ confirmation.
 import re
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Takes
 from bot.commands.context import Context
 from bot.commands.fitting import FREE_TEXT_TYPES, Fitter, ParseAttempt
@@ -20,7 +21,6 @@ from bot.reading.commands import read_command
 from bot.reading.forms import read_unknown_flag
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
-from bot.requests import Args
 from bot.service.parser.aliases import read_alias
 from bot.service.parser.alternatives import offer_to_post_or_search
 from bot.service.parser.command_lines import read_command_line

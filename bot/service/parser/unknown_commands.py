@@ -9,6 +9,7 @@ of commands under the context "verb".
 from collections.abc import Iterator
 from difflib import get_close_matches
 
+from bot.args import Args
 from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.domain.spelling import fold_text
@@ -17,7 +18,7 @@ from bot.home.aliases import DESTINATIONS, Alias
 from bot.home.cards.unknown_commands import refuse_command, suggest_command
 from bot.home.listed_commands import is_in_use, is_listed
 from bot.reading.line import Line
-from bot.requests import PROPOSE_LINE_COMMAND, TYPED_LINE_COMMAND, Args, Reply
+from bot.requests import PROPOSE_LINE_COMMAND, TYPED_LINE_COMMAND, Reply
 from bot.service.parser.message import Message
 from bot.service.parser.pairs import begins_with_bot_term, find_noun, slice_words
 from bot.views import Button

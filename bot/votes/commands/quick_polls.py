@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
+from bot.args import Args
 from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.params import GROUP_PARAM
@@ -30,7 +31,7 @@ from bot.domain.votes.quick_polls import (
     choose_poll_deadline,
     has_duplicate_options,
 )
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Button, Form
 from bot.votes.cards.draft_forms import build_poll_form
 from bot.votes.date_options import convert_to_iso_times, list_start_times, read_dates

@@ -12,6 +12,7 @@ member is stored as an organisation, so the parameter `organisation` names a per
 from collections.abc import Mapping
 from dataclasses import replace
 
+from bot.args import Args
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
@@ -34,7 +35,7 @@ from bot.domain.votes.votes import NO_VOTER_ID, Ballot, Unit, Vote, VoteState
 from bot.facts.votes import find_counting_ballot, find_voting_unit, lock_vote, map_organisation_units
 from bot.notifications.audience import Recipient, list_reached_ids
 from bot.notifications.notification import Notification
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.views import Form, Style, Text
 from bot.votes.ballot_entry import build_entry_forbidden_refusal, check_ballot_entry, require_entry_limit
 from bot.votes.cards.ballots import name_choice

@@ -16,6 +16,7 @@ None.
 
 from collections.abc import Sequence
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.fitting import FREE_TEXT_TYPES
 from bot.domain.counting.motion import ABSTAIN
@@ -26,7 +27,7 @@ from bot.domain.votes.votes import COUNTED_STATES, MAX_RECENT_VOTES, Vote, VoteS
 from bot.facts.votes import find_open_vote, list_open_votes
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
-from bot.requests import Args, Reply
+from bot.requests import Reply
 from bot.votes.choices import build_ballot_reader, build_motion_reader, guess_choice
 from bot.votes.reading.replies import (
     find_answered_vote,

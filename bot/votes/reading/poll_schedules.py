@@ -3,13 +3,13 @@
 The same words can be a part of the question (“Shall we meet every Monday?”) or an option (“Daily, weekly”).
 """
 
+from bot.args import Args
 from bot.commands.command import Takes
 from bot.commands.rhythms import find_rhythm_phrases, list_free_from
 from bot.commands.schedules import FREQUENCY_PARAM, WEEKDAY_PARAM, convert_typed_schedule, has_clear_days
 from bot.domain.schedules import split_schedule
 from bot.domain.spelling import fold_text
 from bot.reading.line import Line
-from bot.requests import Args
 
 _LIST_SEPARATORS = (",", ";", "|", "/")
 

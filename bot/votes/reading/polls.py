@@ -15,6 +15,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.spelling import fold_text
@@ -25,7 +26,6 @@ from bot.reading.forms import FLAG_PREFIX, list_unknown_flags, read_as_form
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.reading.wishes import read_introduced_text
-from bot.requests import Args
 from bot.votes.poll_wording import is_unmistakable, split_question
 from bot.votes.reading.poll_schedules import extract_schedule
 

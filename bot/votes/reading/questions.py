@@ -6,6 +6,7 @@ the form of `motion`.
 
 import re
 
+from bot.args import Args, split_command
 from bot.commands.command import Takes
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.typed_words import split_normalised
@@ -13,7 +14,6 @@ from bot.reading.forms import list_unknown_flags, read_as_form, read_flag_values
 from bot.reading.intents import Intent
 from bot.reading.line import Line
 from bot.reading.wishes import match_wishes, read_introduced_text
-from bot.requests import Args, split_command
 from bot.views import NO_OPINION
 from bot.votes.choices import build_motion_reader
 from bot.votes.new_votes import list_vote_offers

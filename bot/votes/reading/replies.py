@@ -11,6 +11,7 @@ earlier vote with the same number.
 import re
 from collections.abc import Iterable, Mapping, Sequence
 
+from bot.args import Args
 from bot.commands.context import Context
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.spelling import fold_text
@@ -19,7 +20,6 @@ from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
 from bot.reading.intents import Intent, ParseResult
-from bot.requests import Args
 from bot.votes.cards.proposals import propose_ballots
 from bot.votes.choices import build_ballot_reader
 from bot.votes.remarks import find_discussed_vote, find_replied_to_key

@@ -6,9 +6,10 @@ from dataclasses import dataclass, replace
 import pytest
 
 from adapters.text.catalogues import load_localizers
+from bot.args import Args
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD, compare_with_seen, format_seen_digests
 from bot.domain.spelling import hash_text
-from bot.requests import Args, Reply, Request
+from bot.requests import Reply, Request
 from bot.views import Button, Choice, Form, Line, Paragraph, Several
 from tests.adapters.slack.rig import Core, scene
 from tests.adapters.teams.rig import add_ann, serve_teams, teams_bot

@@ -6,11 +6,11 @@ from pathlib import Path
 
 from adapters.encryption.signer import Signer
 from adapters.formats.record import files
+from bot.args import Args
 from bot.domain.expecting import expect
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
 from bot.ports import Transaction
-from bot.requests import Args
 from tests.elections.electing import Harbour
 from tests.rigs.office import Office
 from tests.rigs.server import ROOT

@@ -17,7 +17,7 @@ from adapters.teams.render import MAX_CARD_BYTES, MAX_SUMMARY_LENGTH, render_vie
 from adapters.teams.spans import Audience
 from adapters.teams.tables import PHONE_WIDTH
 from adapters.text.times import format_moment
-from bot.requests import Args
+from bot.args import Args
 from bot.views import (
     Actions,
     Button,

@@ -9,6 +9,7 @@ from adapters.clock import Clock
 from adapters.demo.coalition import story as coalition
 from adapters.demo.stage import find_next_deadline
 from adapters.demo.story import register_cast
+from bot.args import Args, split_command
 from bot.domain.community import Names
 from bot.domain.counting.choices import build_option_key
 from bot.domain.counting.motion import MOTION_CHOICES
@@ -21,7 +22,7 @@ from bot.facts.automatic_items import put_on_agenda
 from bot.ports import Store, Transaction
 from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import EVERYTHING
-from bot.requests import Args, ConversationKey, Request, split_command
+from bot.requests import ConversationKey, Request
 from bot.service.dispatch import Dispatch
 from tests.rigs.office import WORDS, as_card, find_group
 

@@ -9,7 +9,7 @@ from adapters.text.catalogues import load_localizers
 from adapters.web.forms import parse_form
 from adapters.web.render import HiddenFields, Reader, Renderer
 from adapters.web.templating import make_environment
-from bot.requests import Args
+from bot.args import Args
 from bot.views import Form, Ranking, Several
 from tests.scenarios.pages import Page
 

@@ -8,7 +8,8 @@ from urllib.parse import urlencode
 import pytest
 
 from adapters.web import forms, submissions, unsent_forms
-from bot.requests import Args, Reply, Request
+from bot.args import Args
+from bot.requests import Reply, Request
 from bot.views import Button, Form, Line, Paragraph
 from tests.adapters.web.rendered import written
 from tests.adapters.web.rig import Browser, Page, Website

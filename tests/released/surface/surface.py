@@ -34,10 +34,11 @@ from adapters.formats.community.schema import CommunityShape
 from adapters.program import application, startup
 from adapters.program.settings import SettingsErrors
 from adapters.program.settings_sources import read_settings
+from bot.args import split_command
 from bot.commands.context import Context
 from bot.domain.instants import parse_instant
 from bot.domain.refusal import Refusal
-from bot.requests import ConversationKey, IdentityKey, Platform, Request, split_command
+from bot.requests import ConversationKey, IdentityKey, Platform, Request
 
 Tree = dict[str, Any]
 """Names with everything that belongs to them."""

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from bot.args import split_command
 from bot.domain.meetings.attendance import Presence
 from bot.facts.meetings import read_meeting
 from bot.facts.participants import list_participants
 from bot.facts.votes import read_vote
-from bot.requests import split_command
 from tests.meetings.noting import read_answer
 from tests.rigs.makers import Makers
 from tests.store.engine.repeated_migrations import migrate_again
