@@ -35,6 +35,7 @@ from bot.domain.votes.quick_polls import MAX_PLACES
 from bot.ports import Transaction
 from bot.requests import Request
 from bot.service.dispatch import Dispatcher
+from bot.sources import Sent
 from bot.views import Button
 from tests.rigs.databases import libpq_url, postgres
 from tests.standins.teams import FakeTeams
@@ -254,5 +255,5 @@ async def dispatch_act(core: Dispatcher, act: Act, user: str, vote: OpenVote) ->
     command, *words = act.words or ("vote", vote.called, "1")
     args = split_command(" ".join(act.words))[1] if act.is_typed else Args.from_button(*words)
     sender = IdentityKey(Platform.SLACK, TEAM, user)
-    reply = await core(Request(act.name, sender, HALL, command, args, is_addressed=act.is_typed))
+    reply = await core(Request(act.name, sender, HALL, command, args, source=Sent(is_addressed=act.is_typed)))
     require(not reply.refused, f"{act.name}: {reply.view}")

@@ -16,6 +16,7 @@ from bot.args import Args, split_command
 from bot.domain.people.people import IdentityKey, Platform
 from bot.meetings.calendar import plan_calendar
 from bot.requests import ConversationKey, Reply, Request
+from bot.sources import Sent
 from tests.crowd.screens import read_view
 from tests.rigs.club import Club
 from tests.rigs.office import Office, as_form, read_untouched
@@ -61,7 +62,9 @@ def types(office: Office, line: str) -> Reply:
     sender = IdentityKey(Platform.WEB, "web", "Sam")
     channel = ConversationKey(Platform.WEB, "web", "general", personal=False)
     office.now += timedelta(seconds=1)
-    return office.replies(Request(str(office.now), sender, channel, *split_command(line), is_addressed=True))
+    return office.replies(
+        Request(str(office.now), sender, channel, *split_command(line), source=Sent(is_addressed=True))
+    )
 
 
 def prepare(office: Office) -> None:

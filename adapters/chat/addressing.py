@@ -14,6 +14,7 @@ from dataclasses import replace
 from bot.args import split_command
 from bot.domain.prose import Lines, ProseLine, Run, normalise_lines
 from bot.requests import Request, Written
+from bot.sources import build_message_source
 
 SLASH_COMMAND = "/wg"
 BOT_NAME = "Plenary"
@@ -83,7 +84,8 @@ def drop_slash_command(request: Request, configured: Iterable[str] = ()) -> Requ
     message = request.written
     if message:
         message = replace(message, line=line, lines=_drop_prefix(message.lines, prefix))
-    return replace(request, command=command, args=args, written=message, is_addressed=True)
+    source = build_message_source(is_edit=request.is_edit, is_addressed=True)
+    return replace(request, command=command, args=args, written=message, source=source)
 
 
 def _drop_prefix(lines: Lines, prefix: re.Pattern[str]) -> Lines:

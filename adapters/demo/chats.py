@@ -28,6 +28,7 @@ from bot.ports.files import ByteStream
 from bot.ports.messenger import Connection
 from bot.requests import ConversationKey, Hints, Reply, Request
 from bot.service.dispatch import Dispatch
+from bot.sources import Sent
 from bot.views import Card
 
 Payload = dict[str, Any]
@@ -199,7 +200,7 @@ class Chats(CastMessenger):
         dispatch = self._make_dispatch(chat)
 
         async def dispatch_line(request: Request) -> Reply:
-            request = replace(request, is_addressed=is_addressed)
+            request = replace(request, source=Sent(is_addressed))
             return await dispatch(attach_photo(request, command_line, self._photo) if has_photo else request)
 
         await self._send_line(chat, command_line, dispatch_line)

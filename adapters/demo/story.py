@@ -27,6 +27,7 @@ from bot.domain.people.people import Member, Platform
 from bot.people.enrolment import enrol
 from bot.ports import Transaction
 from bot.requests import ConversationKey, Hints, Request
+from bot.sources import Sent
 from bot.views import Form, View
 
 _TOUR_TASK_PREFIX = "* "
@@ -48,7 +49,12 @@ class StoryLine:
         conversation = self.channel or session.conversation
         command, args = (self.text, Args.from_form(self.fields)) if self.fields else split_command(self.text)
         request = Request(
-            secrets.token_hex(8), session.identity, conversation, command, args, is_addressed=True
+            secrets.token_hex(8),
+            session.identity,
+            conversation,
+            command,
+            args,
+            source=Sent(is_addressed=True),
         )
         return attach_photo(request, self.text, self.photo) if self.photo else request
 

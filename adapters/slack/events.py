@@ -10,8 +10,6 @@ These fields of a `Request` matter here:
 - `message`: the reference to the message itself.
 - `answers`: the reference to the message that it replies to.
 - `origin`: identifies the message, so that an edit or a deletion finds the update or comment that it became.
-- `unasked`: the message was overheard, not addressed to the bot, and usually gets no answer.
-- `is_addressed`: the text begins with a mention of the bot, or with `/wg`.
 """
 
 from collections.abc import Mapping
@@ -29,6 +27,7 @@ from bot.args import Args, split_command
 from bot.domain.people.people import Platform
 from bot.groups.commands.message_files import DETACH_FILES_COMMAND
 from bot.requests import ConversationKey, Request
+from bot.sources import Automatic, Deleted, Overheard, build_message_source
 
 FULL_HOME_ARGS = Args.from_button("everything")
 """The arguments with which the command `home` shows the complete start page, for the Home tab."""
@@ -137,7 +136,7 @@ def _read_deletion(payload: Payload, connection: SlackConnection) -> IncomingMes
     That message may have become an update or a comment.
     """
     request = _build_silent_request(payload, value_at(payload, "event", "previous_message"), connection)
-    return IncomingMessage(replace(request, is_deleted=True), thread="") if request else None
+    return IncomingMessage(replace(request, source=Deleted()), thread="") if request else None
 
 
 def _build_silent_request(payload: Payload, message: object, connection: SlackConnection) -> Request | None:
@@ -155,7 +154,7 @@ def _build_silent_request(payload: Payload, message: object, connection: SlackCo
         _build_event_request(payload, message, connection, conversation, text=""),
         message=f"{conversation.id}:{token_at(message, 'ts')}",
         origin=build_message_origin(conversation, message),
-        unasked=True,
+        source=Automatic(),
     )
 
 
@@ -239,11 +238,12 @@ def read_thread_reply(
     conversation = ConversationKey(Platform.SLACK, connection.team, channel, personal=False)
     # For an edit, `answers` stays empty, so that the edit can only change a comment that we already know.
     parent_reference = (parent_origin or f"{channel}:{thread}") if is_new else ""
+    request = _build_message_request(payload, message, connection, conversation, text)
     request = replace(
-        _build_message_request(payload, message, connection, conversation, text),
+        request,
         answers=parent_reference,
         message=f"{channel}:{token_at(message, 'ts')}",
-        unasked=True,
+        source=Overheard(request.is_edit),
     )
     return _build_incoming_message(payload, request, thread, message, text)
 
@@ -329,7 +329,9 @@ def _build_message_request(
         command=command,
         args=args,
         written=written,
-        is_addressed=begins_with_mention(mark_bot_mentions(text, bot_id)),
         origin=build_message_origin(conversation, message),
-        is_edit="edited" in message or value_at(payload, "event", "subtype") == "message_changed",
+        source=build_message_source(
+            is_edit="edited" in message or value_at(payload, "event", "subtype") == "message_changed",
+            is_addressed=begins_with_mention(mark_bot_mentions(text, bot_id)),
+        ),
     )

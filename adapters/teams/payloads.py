@@ -20,6 +20,7 @@ from adapters.teams.reference import PERSONAL, MessageReference, Reference
 from bot.args import Args
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import ConversationKey, Hints, Request
+from bot.sources import Automatic, Sent
 
 Json = Mapping[str, Any]
 
@@ -218,7 +219,7 @@ class IncomingActivity:
             clicked_at=clicked_at,
             hints=self.hints,
             form=form,
-            unasked=self.is_refresh,  # the client sends it without the person doing anything
+            source=Automatic() if self.is_refresh else Sent(),
             channel_name=self.channel_name,
         )
 

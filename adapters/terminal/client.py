@@ -14,6 +14,7 @@ from adapters.terminal.messenger import CardMessenger, Message
 from bot.args import Args, split_command
 from bot.requests import ConversationKey, Hints, Reply, Request
 from bot.service.dispatch import Dispatch
+from bot.sources import Sent
 from bot.views import Button, Form
 
 
@@ -33,7 +34,9 @@ class Client:
     async def send_text(self, line: str) -> Reply:
         """Sends a line, with or without `/wg` before it. In a channel, every line is meant for Plenary."""
         command, args = split_command(line)
-        request = replace(self._build_request(command, args), is_addressed=not self.conversation.personal)
+        request = replace(
+            self._build_request(command, args), source=Sent(is_addressed=not self.conversation.personal)
+        )
         return await self._send(drop_slash_command(request))
 
     async def press(self, button: Button, message: Message | None) -> Reply:

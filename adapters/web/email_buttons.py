@@ -17,6 +17,7 @@ from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.requests import Request
+from bot.sources import OpenedLink
 
 LINK_PREFIX = "link/"
 """Begins the location of a form that was opened by a link, as in `link/["update", "training"]`.
@@ -50,4 +51,4 @@ async def open_link(site: Site, visit: Visit, press: str) -> Response:
 def parse_link(press: str, visit: Visit) -> Request:
     """Returns the request for a button's value, marked as a link so that it changes nothing."""
     command, args = forms.parse_button(press)
-    return replace(visit.build_request(key="", command=command, args=args), is_link=True)
+    return replace(visit.build_request(key="", command=command, args=args), source=OpenedLink())

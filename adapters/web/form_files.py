@@ -33,6 +33,7 @@ from bot.domain.files import (
 from bot.ports import Transaction
 from bot.ports.files import FileNotKept
 from bot.ports.viewed_store import viewed_by
+from bot.sources import OpenedLink
 
 MAX_BODY_BYTES = MAX_ATTACHED_FILES * MAX_FILE_BYTES + forms.MAX_FORM_BYTES
 _FILE_IDS_INPUT = f"arg-{FILE_IDS_FIELD}"
@@ -85,9 +86,9 @@ async def _may_upload(site: Site, visit: Visit, fields: dict[str, str]) -> bool:
     has_token = session.is_csrf_token_valid(fields.get("token", ""), visit.token)
     if not (has_token and visit.is_confirmed and visit.stores_files) or LOST_FILES_FIELD in fields:
         return False
-    # Without its text, the command only checks its preconditions. With `is_link` it changes nothing.
+    # Without its text, the command only checks its preconditions. As an `OpenedLink` it changes nothing.
     command, args = forms.parse_form({name: value for name, value in fields.items() if name != "field-text"})
-    reply = await site.dispatch(replace(visit.build_request("", command, args), is_link=True))
+    reply = await site.dispatch(replace(visit.build_request("", command, args), source=OpenedLink()))
     return not reply.refused
 
 

@@ -147,7 +147,7 @@ def _find_omissions(ctx: Context, values: Iterable[str]) -> Omissions:
     written = ctx.request.written
     carried_text = ctx.request.args.by_name.get(LEFT_OUT_FIELD)  # from `build_left_out_field`
     carried = [carried_text] if carried_text else []
-    if written is None or ctx.request.unasked:  # no chat message, or one that was only overheard
+    if written is None or not ctx.request.awaits_answer:  # no chat message, or one that was only overheard
         return Omissions(linked_files=[], lost_files=[], lost_texts=carried)
     kept_text = "\n".join(values)
     linked = [file for file in written.files if file.url and file.url in kept_text]

@@ -26,6 +26,7 @@ from bot.groups.chat_updates import UpdateDeleted
 from bot.groups.lifecycle import reactivate_group
 from bot.groups.report_drafts import has_copying_draft, list_copying_reports
 from bot.ports import Transaction
+from bot.sources import Deleted
 
 
 def find_origin(ctx: Context) -> UpdateOrigin | None:
@@ -126,7 +127,7 @@ def withdraw_update(ctx: Context, update: Update, hidden_reason: str | None = No
     If the update was the group's report, the group will be asked for one again. If the author has deleted the
     update's chat message, they can undo that, so the files are deleted only after a delay.
     """
-    is_message_deleted = ctx.request.is_deleted
+    is_message_deleted = isinstance(ctx.request.source, Deleted)
     ctx.tx.updates.withdraw(update.id, hidden_reason, is_deleted=is_message_deleted)
     withdraw_announced_version(ctx.tx, update)
     ctx.log(name_removal_event(update, hidden_reason), Key.UPDATE.of(update.id))

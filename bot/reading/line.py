@@ -101,7 +101,7 @@ class Line:
         A line that a button in a channel carries counts too. It arrives without a chat message (`written`).
         """
         request = self.ctx.request
-        is_chat_message = request.written is not None or request.unasked  # `unasked` means overheard
+        is_chat_message = request.written is not None or not request.awaits_answer
         is_repeated_in_channel = not (request.conversation.personal or is_chat_message)
         return request.is_addressed or is_repeated_in_channel
 

@@ -121,8 +121,8 @@ def _list_members_without_request(tx: Transaction, vote: Vote, group_member_ids:
     concerned_ids = {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
     if vote.group_id == tx.groups.plenary.id:
         concerned_ids |= group_member_ids
-    request_kinds = (*VoteReminder.list_names(), facts.GROUP_NOTICE_KIND)
-    return concerned_ids - {*tx.messages.list_readers(request_kinds, vote.id)}
+    carried_lines = (*VoteReminder.list_names(), facts.GROUP_NOTICE_KIND)
+    return concerned_ids - {*tx.messages.list_readers(carried_lines, vote.id)}
 
 
 def _opener_needs_result(tx: Transaction, vote: Vote, opener_id: int) -> bool:

@@ -12,6 +12,7 @@ from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import ConversationKey, Reply, Request
+from bot.sources import OpenedLink, Sent, Source
 from bot.views import Form
 from tests.rigs.club import Club
 from tests.rigs.command_words import write_tokens
@@ -132,12 +133,14 @@ class Writer:
         self.office = office
         self._sent = 0
 
-    def sends(self, command: str, args: Args, *, is_link: bool = False, is_guess: bool = False) -> Reply:
+    def sends(
+        self, command: str, args: Args, *, source: Source = Sent(is_addressed=True), is_guess: bool = False
+    ) -> Reply:
         self._sent += 1
         key = IdentityKey(Platform.WEB, "web", "Ana")
         is_private = command != "follow"
         here = ConversationKey(Platform.WEB, "web", "Ana" if is_private else "channel", personal=is_private)
-        request = Request(f"form {self._sent}", key, here, command, args, is_addressed=True, is_link=is_link)
+        request = Request(f"form {self._sent}", key, here, command, args, source=source)
         return self.office.replies(replace(request, is_guess=is_guess))
 
     def agrees(self, reply: Reply) -> Reply:
@@ -194,7 +197,7 @@ def test_a_form_that_is_saved_untouched_changes_nothing_however_it_was_opened(an
     views = [
         ana.opens(name),
         ana.sends(name, Args.from_button(*tokens)).view,
-        ana.sends(name, Args.from_button(*tokens), is_link=True).view,
+        ana.sends(name, Args.from_button(*tokens), source=OpenedLink()).view,
         ana.sends(*split_command(typed)).view,
     ]
     forms = [view for view in views if isinstance(view, Form)]

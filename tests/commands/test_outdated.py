@@ -8,6 +8,7 @@ from bot.args import Args, split_command
 from bot.domain.groups.groups import Role
 from bot.facts.questions import Question, TextAnswer
 from bot.requests import Reply
+from bot.sources import OpenedLink
 from bot.views import Button, Prose
 from tests.rigs.office import Office, as_card
 from tests.rigs.reading import lines
@@ -85,7 +86,7 @@ def test_neither_a_choice_nor_a_code_is_given_back(office: Office) -> None:
 
 
 def test_the_text_in_an_outdated_link_is_not_shown_as_the_readers(office: Office) -> None:
-    assert list_quotes(sends(office, "gone", Args.from_names({"text": TEXT}), is_link=True)) == []
+    assert list_quotes(sends(office, "gone", Args.from_names({"text": TEXT}), source=OpenedLink())) == []
 
 
 @pytest.mark.parametrize("typed", ["Save it", "yes", "no", TEXT])

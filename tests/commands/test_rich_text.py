@@ -21,6 +21,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prose import Run
 from bot.reply_json import encode_reply
 from bot.requests import ConversationKey, Reply, Request, Written
+from bot.sources import Sent
 from bot.views import Card
 from tests.rigs.command_words import write_tokens
 from tests.rigs.office import HOME, REGISTRY, WORDS, Office, as_card, as_form, find_group, read_untouched
@@ -43,7 +44,7 @@ def send(
     """Sends a message as a platform does: as a plain line, and in a shape that is given as Markdown."""
     key = IdentityKey(Platform.WEB, "web", name)
     here = ConversationKey(Platform.WEB, "web", name, personal=True)
-    request = Request(f"m{next(_NUMBERS)}", key, here, *split_command(line), is_addressed=is_addressed)
+    request = Request(f"m{next(_NUMBERS)}", key, here, *split_command(line), source=Sent(is_addressed))
     return office.replies(replace(request, written=Written(line, read_markdown(shape), files)))
 
 

@@ -15,6 +15,7 @@ from bot.people.erasure import erase_expired
 from bot.ports import Transaction
 from bot.requests import Request
 from bot.service.removals import reapply_removals
+from bot.sources import Deleted, Sent, Source
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
 from tests.rigs.office import WORDS
@@ -34,10 +35,10 @@ def message(club: FileClub) -> Request:
     return request
 
 
-def follow_up(club: FileClub, message: Request, command: str, *args: str, is_deleted: bool = False) -> None:
+def follow_up(club: FileClub, message: Request, command: str, *args: str, source: Source = Sent()) -> None:
     """What the platform reports later about the same chat message."""
     later = replace(message, id=f"{command} {club.now}", command=command, args=Args.from_button(*args))
-    club.replies(replace(later, written=None, is_deleted=is_deleted))
+    club.replies(replace(later, written=None, source=source))
 
 
 def can_read(club: FileClub, name: str) -> bool:
@@ -98,7 +99,7 @@ def test_a_file_that_is_posted_to_two_groups_stays_until_both_updates_are_gone(c
 def test_the_files_of_a_deleted_message_are_unreadable_at_once_and_gone_a_day_later(
     club: FileClub, message: Request
 ) -> None:
-    follow_up(club, message, "", is_deleted=True)
+    follow_up(club, message, "", source=Deleted())
 
     wait(club, 23)
     assert not can_read(club, "Lee")
@@ -112,11 +113,11 @@ def test_the_files_of_a_deleted_message_are_unreadable_at_once_and_gone_a_day_la
 def test_undoing_the_deletion_keeps_the_files_and_deleting_again_gives_a_new_day(
     club: FileClub, message: Request
 ) -> None:
-    follow_up(club, message, "", is_deleted=True)
+    follow_up(club, message, "", source=Deleted())
     wait(club, 12)
     follow_up(club, message, "restore-message")
     assert can_read(club, "Lee")
-    follow_up(club, message, "", is_deleted=True)
+    follow_up(club, message, "", source=Deleted())
 
     wait(club, 23)
     assert club.count_stored_bytes() > 0
@@ -125,7 +126,7 @@ def test_undoing_the_deletion_keeps_the_files_and_deleting_again_gives_a_new_day
 
 
 def test_withdrawing_a_deleted_update_deletes_its_files_at_once(club: FileClub, message: Request) -> None:
-    follow_up(club, message, "", is_deleted=True)
+    follow_up(club, message, "", source=Deleted())
 
     club.chats("Kim", "withdraw 1 yes")
 

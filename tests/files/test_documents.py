@@ -16,6 +16,7 @@ from bot.ports import Transaction
 from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import MemberViewer
 from bot.requests import Reply
+from bot.sources import Deleted, Edited
 from bot.views import Card, Text, plain
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
@@ -337,7 +338,7 @@ def post_files_everywhere(club: FileClub) -> None:
     club.does("Jo", "discard 6")
     message = club.write_message("Lee", "update woodwork: By mistake.", make_files("deleted.pdf"))
     club.replies(message)
-    club.replies(replace(message, id="deleted", command="", args=Args(), written=None, is_deleted=True))
+    club.replies(replace(message, id="deleted", command="", args=Args(), written=None, source=Deleted()))
 
 
 COMMON = {
@@ -412,7 +413,7 @@ def test_editing_its_message_does_not_put_the_command_into_a_documents_text(club
     before = club.do(lambda tx: expect(tx.updates.get(1)).text)
     edit = club.write_message("Kim", "add document woodwork “New rota”", make_files("rota.pdf"))
 
-    answer = club.replies(replace(edit, origin=message.origin, is_edit=True))
+    answer = club.replies(replace(edit, origin=message.origin, source=Edited()))
 
     assert club.do(lambda tx: expect(tx.updates.get(1)).text) == before
     assert answer.view.title == "Editing your message had no effect"

@@ -11,6 +11,7 @@ from bot.domain.groups.outputs import Output
 from bot.facts.endorsements import find_version_file
 from bot.requests import Reply
 from bot.service.handler.service import NotForUs
+from bot.sources import Deleted
 from bot.views import Button, Card
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
@@ -281,7 +282,7 @@ def test_neither_undo_nor_a_deleted_message_takes_a_version_back(club: FileClub)
 
     undo = club.sends("Jo", "undo", {})
     with suppress(NotForUs):
-        club.replies(replace(message, id="deleted", command="", args=Args(), written=None, is_deleted=True))
+        club.replies(replace(message, id="deleted", command="", args=Args(), written=None, source=Deleted()))
 
     assert all(button.command != "withdraw" or not button.args for button in undo.view.buttons)
     assert "lathe-guide.pdf" in read_view(find_notice(club))

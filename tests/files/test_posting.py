@@ -10,6 +10,7 @@ from bot.domain.files import MAX_FILE_BYTES, FileState
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import Reply
 from bot.service.messages.live_answers import render_answer
+from bot.sources import Edited
 from bot.views import Button, Card, Form, Text
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
@@ -117,7 +118,7 @@ def test_a_repeated_or_edited_message_stores_each_file_once(club: FileClub) -> N
     edit = club.write_message("Kim", "update woodwork: It works.", {**PLAN, "list.xlsx": make_xlsx()})
 
     replies = [club.replies(message), club.replies(message)]
-    edited = club.replies(replace(edit, origin=message.origin, is_edit=True))
+    edited = club.replies(replace(edit, origin=message.origin, source=Edited()))
 
     assert all("File saved: plan.pdf." in read_view(reply.view) for reply in replies)
     assert "Files saved: plan.pdf, list.xlsx." in read_view(edited.view)

@@ -20,6 +20,7 @@ from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import MemberViewer
 from bot.requests import Reply, Request
 from bot.service.handler.service import NotForUs
+from bot.sources import Deleted, Overheard, Sent, Source
 from store.schema.archive import archive
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
@@ -55,17 +56,15 @@ def send_to_thread(club: FileClub, message: Request) -> None:
 def reply_in_thread(club: FileClub, text: str = TEXT) -> Request:
     (notice,) = (one for one in club.find_sent(NEWS) if one.user == "C1")
     message = club.write_message("Kim", text, COPY, channel="C1")
-    message = replace(message, answers=notice.mark, message="own", unasked=True)
+    message = replace(message, answers=notice.mark, message="own", source=Overheard())
     send_to_thread(club, message)
     return message
 
 
-def follow_up(club: FileClub, message: Request, command: str = "", *, is_deleted: bool = False) -> None:
+def follow_up(club: FileClub, message: Request, command: str = "", *, source: Source = Sent()) -> None:
     """What the platform reports later about the same chat message."""
     later = replace(message, id=f"{command} {club.now}", command=command, args=Args.from_button())
-    send_to_thread(
-        club, replace(later, written=None, is_deleted=is_deleted, unasked=not command and message.unasked)
-    )
+    send_to_thread(club, replace(later, written=None, source=source))
 
 
 def wait(club: FileClub, hours: float) -> None:
@@ -201,7 +200,7 @@ def message(club: FileClub, update: Request, request: pytest.FixtureRequest) -> 
 def test_the_files_of_a_deleted_message_are_unreadable_at_once_and_gone_a_day_later(
     club: FileClub, message: Request
 ) -> None:
-    follow_up(club, message, is_deleted=True)
+    follow_up(club, message, source=Deleted())
 
     assert not any(can_download(club, reader) for reader in ("Kim", "Lee", "Sam"))
     assert list_places_with_name(club) == set()
@@ -212,7 +211,7 @@ def test_the_files_of_a_deleted_message_are_unreadable_at_once_and_gone_a_day_la
 
 
 def test_undoing_the_deletion_brings_the_files_back(club: FileClub, message: Request) -> None:
-    follow_up(club, message, is_deleted=True)
+    follow_up(club, message, source=Deleted())
     wait(club, 12)
     assert not can_download(club, "Lee")
 

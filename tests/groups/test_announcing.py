@@ -9,6 +9,7 @@ import pytest
 from bot.args import Args, split_command
 from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.people.enrolment import enrol
+from bot.sources import Edited
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.office import (
@@ -135,7 +136,9 @@ def test_a_former_officer_can_withdraw_their_announcement_but_not_edit_it(
     assert club.asks(name, "edit", agreed).refused
     assert club.asks(name, sending.command, Args.from_button(*sending.args)).refused
     command, args = split_command("announce Pay your dues to me")
-    assert club.replies(replace(typed, id="e", command=command, args=args, origin="m", is_edit=True)).refused
+    assert club.replies(
+        replace(typed, id="e", command=command, args=args, origin="m", source=Edited(is_addressed=True))
+    ).refused
     club.settle()
     assert "Pay your dues" not in club.read_all()
 

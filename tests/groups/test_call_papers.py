@@ -9,6 +9,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import ConversationKey, Reply, Request
+from bot.sources import Edited, Sent
 from tests.groups.steps import receive
 from tests.rigs.office import as_form, read_untouched
 from tests.rigs.reading import lines
@@ -136,7 +137,11 @@ def write_message(office: Timely, line: str, *, is_edit: bool = False) -> Reply:
     """Ana sends her one private message, or edits it."""
     ana = IdentityKey(Platform.WEB, "web", "ana")
     chat = ConversationKey(Platform.WEB, "web", "ana", personal=True)
-    return office.replies(Request(line, ana, chat, *split_command(line), origin="message-1", is_edit=is_edit))
+    return office.replies(
+        Request(
+            line, ana, chat, *split_command(line), origin="message-1", source=Edited() if is_edit else Sent()
+        )
+    )
 
 
 def read_paper(office: Timely) -> str:

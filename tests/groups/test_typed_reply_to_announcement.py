@@ -8,6 +8,7 @@ import pytest
 from bot.args import split_command
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import ConversationKey, Request
+from bot.sources import Sent
 from bot.views import Card
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
@@ -30,7 +31,7 @@ def write(club: ChatClub, words: str, *, is_addressed: bool = False, answers: st
     """The answer to Kim's words in her private chat."""
     here = ConversationKey(Platform.SLACK, "T1", "DKim", personal=True)
     kim = IdentityKey(Platform.SLACK, "T1", "Kim")
-    typed = Request(words, kim, here, *split_command(words), is_addressed=is_addressed, answers=answers)
+    typed = Request(words, kim, here, *split_command(words), source=Sent(is_addressed), answers=answers)
     return as_card(club.replies(typed).view)
 
 

@@ -80,7 +80,7 @@ class Account:
         here = ConversationKey(self.key.platform, self.key.tenant, f"D{self.key.user}", personal=True)
         hints = Hints(name=self.name, mail=self.mail)
         request = Request(
-            f"request-{next(_NUMBERS)}", self.key, here, command, args, hints=hints, is_addressed=is_addressed
+            f"request-{next(_NUMBERS)}", self.key, here, command, args, hints=hints, source=Sent(is_addressed)
         )
         return as_card(self.community.replies(request).view)
 

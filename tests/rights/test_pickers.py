@@ -14,6 +14,7 @@ from bot.domain.policy import depends_on_group
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.requests import Reply
 from bot.service.handler import runner
+from bot.sources import OpenedLink
 from bot.views import Choice, Form, Input, Line
 from tests.rights.world import World
 from tests.rigs.office import REGISTRY, read_untouched
@@ -66,7 +67,7 @@ class Sender:
         explain = runner.explain_refusal
 
         def record(ctx: Context, refusal: Refusal) -> Reply:
-            if not ctx.request.is_link:  # otherwise it is the dry run of a button
+            if not isinstance(ctx.request.source, OpenedLink):  # otherwise it is the dry run of a button
                 self.refusals.append(refusal)
             return explain(ctx, refusal)
 

@@ -10,6 +10,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import ConversationKey, Reply, Request
 from bot.service import dispatch
+from bot.sources import Sent
 from tests.rigs.office import Office, as_form, read_untouched
 
 CHANNEL = "C1"
@@ -56,6 +57,8 @@ def slash(office: Office, name: str, text: str) -> Typed:
     sender = IdentityKey(Platform.SLACK, "T1", name)
     here = ConversationKey(Platform.SLACK, "T1", CHANNEL, personal=False)
     with patch.object(dispatch, "execute", wraps=dispatch.execute) as execute:
-        reply = office.replies(Request(uuid4().hex, sender, here, *split_command(text), is_addressed=True))
+        reply = office.replies(
+            Request(uuid4().hex, sender, here, *split_command(text), source=Sent(is_addressed=True))
+        )
     assert reply.view.title != "Something went wrong", text
     return Typed(execute.call_args.args[1].command.name if execute.called else "", reply)

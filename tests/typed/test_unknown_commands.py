@@ -10,6 +10,7 @@ from bot.home.cards.offers import list_offers
 from bot.ports import Transaction
 from bot.requests import ConversationKey, Request
 from bot.service.parser.message import prepare_message
+from bot.sources import Sent
 from tests.crowd.screens import read_view
 from tests.rigs.office import REGISTRY, Office, as_card, list_commands
 from tests.typed.line_files import LINES, Line, lines
@@ -134,7 +135,7 @@ def judge_guess(stage: Stage, tx: Transaction, line: Line) -> bool | None:
     """Whether the guess offers the line's command; None if no guess would be shown."""
     sender = IdentityKey(Platform.WEB, "web", line.who)
     chat = ConversationKey(Platform.WEB, "web", line.who, personal=True)
-    request = Request("1", sender, chat, *split_command(line.typed), is_addressed=True)
+    request = Request("1", sender, chat, *split_command(line.typed), source=Sent(is_addressed=True))
     ctx = stage.office._dispatch.build_context(tx, request)
     guess = prepare_message(line.typed, ctx, REGISTRY).guess
     offered = {offer.command for offer in list_offers(guess.certain_intention, ctx.commands)}

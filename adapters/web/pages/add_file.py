@@ -43,6 +43,7 @@ from bot.home.file_rights import is_withdrawn
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.requests import Reply
+from bot.sources import OpenedLink
 from bot.views import Card, Text
 
 _NO_SPACE_TITLES = {
@@ -137,9 +138,9 @@ async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obst
     l10n = visit.l10n
     args = Args.from_names({"subject": subject.key})
     trial_request = visit.build_request(key="", command=ADD_FILE_COMMAND, args=args)
-    # The chat's command for adding a file checks the permissions. With `is_link` it changes nothing, so this
-    # only shows whether it would be refused.
-    reply = await site.dispatch(replace(trial_request, is_link=True))
+    # The chat's command for adding a file checks the permissions. As an `OpenedLink` it changes nothing, so
+    # this only shows whether it would be refused.
+    reply = await site.dispatch(replace(trial_request, source=OpenedLink()))
     if reply.refused and isinstance(reply.view, Card):
         cause = l10n.paragraph(reply.view.title)
         details = (part for part in reply.view.body if isinstance(part, Text))

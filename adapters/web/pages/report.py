@@ -38,6 +38,7 @@ from bot.groups.cards.news_requests import describe_silent_count, request_update
 from bot.groups.news_requests import find_request_audience
 from bot.phrases import Localizer
 from bot.ports import Transaction
+from bot.sources import OpenedLink
 from bot.views import Form, Style, Text
 
 BADGE_TONES: Mapping[ReportState | None, str] = {
@@ -68,8 +69,8 @@ async def _open_form(site: Site, slug: str, visit: Visit) -> Content:
     "refill" is a function that fills the form with the fields of a refused submission.
     """
     form_request = visit.build_request("", "report-from", Args.from_button(slug))
-    # With `is_link` the command changes nothing, so it needs no idempotency key.
-    reply = await site.dispatch(replace(form_request, is_link=True))
+    # As an `OpenedLink` the command changes nothing, so it needs no idempotency key.
+    reply = await site.dispatch(replace(form_request, source=OpenedLink()))
     form = reply.view
     if not isinstance(form, Form):
         return {}

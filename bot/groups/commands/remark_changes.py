@@ -24,6 +24,7 @@ from bot.files.attaching import count_files
 from bot.groups.cards.replies import ReplyHidden, render_about_line
 from bot.groups.commands.replies import show_reply
 from bot.requests import Reply
+from bot.sources import Deleted
 from bot.views import Form, Text
 from bot.votes import remarks as remark_steps
 from bot.votes.cards import questions, remark_forms
@@ -125,7 +126,8 @@ def withdraw_remark(ctx: Context) -> Reply:
             quotes=Key.REMARK.of(remark.id),  # keeps the question up to date if the remark changes
         )
     # `is_deleted` says that the author has deleted the remark's chat message, which they can still undo.
-    withdrawn_remark = remark_steps.withdraw_remark(ctx.tx, remark, is_deleted=ctx.request.is_deleted)
+    is_deleted = isinstance(ctx.request.source, Deleted)
+    withdrawn_remark = remark_steps.withdraw_remark(ctx.tx, remark, is_deleted=is_deleted)
     return _show_changed_remark(ctx, ctx.l10n.words("Withdrawn"), withdrawn_remark)
 
 

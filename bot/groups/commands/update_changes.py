@@ -54,6 +54,7 @@ from bot.groups.commands.new_update import (
 from bot.groups.commands.updates import require_update
 from bot.groups.report_drafts import list_copying_reports
 from bot.requests import Reply
+from bot.sources import Deleted
 from bot.views import Element, Form, Style
 from bot.votes.cards.endorsements import render_output
 from bot.votes.missing_file import list_endorsement_requests
@@ -264,7 +265,7 @@ def withdraw_update(ctx: Context) -> Reply:
     if update.withdrawn_at is None:
         _confirm_withdrawal(ctx, update, vote_draft)
         publishing.withdraw_update(ctx, update)
-    elif update.is_deleted and not ctx.request.is_deleted:
+    elif update.is_deleted and not isinstance(ctx.request.source, Deleted):
         # The author had deleted the chat message, and now withdraws the update explicitly. Make that final,
         # so that restoring the message does not bring the update back.
         publishing.make_withdrawal_final(ctx, update)

@@ -89,9 +89,9 @@ def build_unknown_command_reply(request: Request, similar: Iterable[Command], l1
 
 def report_error(error: Exception, request: Request, l10n: Localizer) -> Reply:
     """Logs an unexpected error, and returns the reply for the sender."""
-    # In an overheard (`unasked`) message, `command` is its first word. Never log what people say to each
+    # In an overheard message, `command` is its first word. Never log what people say to each
     # other.
-    command = "" if request.unasked else request.command[:40]
+    command = request.command[:40] if request.awaits_answer else ""
     if isinstance(error, CommitUnknown):
         log.warning("outcome unknown: %s", error, extra={"command": command})
         return _build_unknown_outcome_reply(request, l10n)

@@ -159,7 +159,7 @@ async def download_files(service: Service, request: Request, reply: Reply) -> Re
             await service.write(lambda tx: _allow_early_downloads(service.build_context(tx, request)))
         files = await service.read(viewed_by(EVERYTHING, lambda tx: tx.files.list_by_ids(reply.file_ids)))
         waiting_ids = [file.id for file in files if file.is_waiting]
-        await service.downloader.fetch(waiting_ids, has_receipt=not request.unasked)
+        await service.downloader.fetch(waiting_ids, has_receipt=request.awaits_answer)
     return await service.read_or_register(
         lambda tx: _add_file_notes(service.build_context(tx, request), reply)
     )

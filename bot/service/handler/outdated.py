@@ -13,6 +13,7 @@ from bot.service.handler.error_replies import build_refusal_reply
 from bot.service.handler.results import Invocation
 from bot.service.handler.special_cases import HOME_COMMAND, OUTDATED_FORM_FIELDS
 from bot.service.handler.unsaved_texts import list_quotable_texts, quote_texts
+from bot.sources import OpenedLink
 
 
 def is_outdated_form(invocation: Invocation) -> bool:
@@ -28,7 +29,9 @@ def build_outdated_refusal() -> Refusal:
 def build_outdated_reply(ctx: Context) -> Reply:
     """Returns the refusal, with the texts that the form or the button has sent."""
     reply = build_refusal_reply(build_outdated_refusal(), ctx.l10n)
-    if ctx.request.is_link:  # anybody can write a link, so its texts are not the reader's
+    if isinstance(
+        ctx.request.source, OpenedLink
+    ):  # anybody can write a link, so its texts are not the reader's
         return reply
     args = ctx.request.args
     values = args.by_name if ctx.in_chat else args.named  # a page shows a refused form's fields itself

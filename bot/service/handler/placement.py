@@ -16,7 +16,6 @@ It decides by these fields:
 - `reply.public`, `reply.posted`: the whole conversation sees the reply, or gets the result through the
   outbox.
 - `request.clicked_at`: when a button was pressed; None for typed text and for a submitted form.
-- `request.unasked`: the request was only overheard, or is an automatic refresh.
 - `command.only_shows`: the command stores no more than a preview or a link.
 """
 
@@ -38,7 +37,7 @@ def place_reply(reply: Reply, request: Request, command: Command | None, line: s
         reply = _adapt_to_text(reply, request, line)
     is_ballot = command is not None and command.is_for_ballot
     # With `is_redrawn`, the redrawer is about to make the pressed message say the same as the reply.
-    if is_ballot or request.unasked or reply.is_redrawn:
+    if is_ballot or not request.awaits_answer or reply.is_redrawn:
         return reply  # without flags, it replaces the card for this person only
     return _place_after_press(reply, request, command)
 
@@ -48,7 +47,7 @@ def _place_after_typing(reply: Reply, request: Request, command: Command | None,
     if request.from_step and (reply.replaces or _completes_step(reply, request, command)):
         reply = replace(reply, closes=(request.command, *request.args.to_button()))
     reply = _adapt_to_text(reply, request, line)
-    return reply if request.unasked else _mark_step(reply)
+    return _mark_step(reply) if request.awaits_answer else reply
 
 
 def _place_after_press(reply: Reply, request: Request, command: Command | None) -> Reply:

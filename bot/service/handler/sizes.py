@@ -118,7 +118,7 @@ def truncate_overheard(request: Request) -> Request:
 
     Such a message is never refused. Only its beginning can become a comment or a reply.
     """
-    if not request.unasked or len(request.args.line) <= MAX_VALUE_LENGTH:
+    if request.awaits_answer or len(request.args.line) <= MAX_VALUE_LENGTH:
         return request
     command, args = split_command(request.args.line[:MAX_VALUE_LENGTH])
     return replace(request, command=command, args=args)

@@ -28,6 +28,7 @@ from bot.domain.titled_links import spell_out_links
 from bot.phrases import Localizer
 from bot.requests import Reply, Request
 from bot.service.handler.special_cases import SECRET_PARAMS, may_be_ballot
+from bot.sources import OpenedLink
 from bot.views import Card, Prose, Text
 
 _MIN_SENTENCE_WORDS = 4
@@ -40,7 +41,7 @@ _SECRET = re.compile(r"\b(?:plenary_|whsec_)\S+|\b(?=[\d–—-]*[A-Z])[A-Z\d]{4
 def quote_unsaved_values(ctx: Context, reply: Reply) -> Reply:
     """Adds the texts of the typed line or the form to the reply of a command that has stored nothing."""
     request = ctx.request
-    is_only_looking = request.is_link or (ctx.command.reads and not request.form)
+    is_only_looking = isinstance(request.source, OpenedLink) or (ctx.command.reads and not request.form)
     if is_only_looking:
         return reply
     if request.is_guess and reply.refused:  # `present` quotes the whole line instead, with `quote_request`

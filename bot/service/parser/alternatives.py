@@ -26,6 +26,7 @@ from bot.phrases import Localizers
 from bot.reading.intents import Intent, ParseResult
 from bot.requests import PROPOSE_LINE_COMMAND, Reply
 from bot.service.parser.message import Message
+from bot.sources import Sent
 from bot.views import Actions, Button, Form, Style
 
 POSTING_COMMANDS = ("update", "preview-update")
@@ -54,8 +55,7 @@ def offer_to_post_or_search(meaning: ParseResult, message: Message) -> ParseResu
     """Adds buttons to post the text as an update or to search for it, in case the guess is wrong."""
     ctx = message.ctx
     guess = message.guess
-    is_overheard = ctx.request.unasked
-    if is_overheard or ctx.request.is_edit or may_be_secret_ballot(meaning, ctx):
+    if not isinstance(ctx.request.source, Sent) or may_be_secret_ballot(meaning, ctx):
         return meaning
     if isinstance(meaning, Reply):
         return add_alternatives(meaning, guess.build_update_buttons(), ctx.localizers)

@@ -33,6 +33,7 @@ from bot.reading.line import Line
 from bot.requests import Reply, Request
 from bot.service.parser.alternatives import POSTING_COMMANDS
 from bot.service.parser.typed_lines import read_line
+from bot.sources import Deleted
 from bot.votes.choices import build_ballot_reader
 from bot.votes.reading.replies import find_answered_vote, is_ballot_pending, read_vote_or_poll_reply
 from bot.votes.remarks import find_discussed_subject, find_message_place
@@ -100,7 +101,7 @@ def read_deletion(ctx: Context) -> Intent | None:
 
     Returns None if there is neither. A group's report is stored as an update too, but is not withdrawn.
     """
-    if not ctx.request.is_deleted:
+    if not isinstance(ctx.request.source, Deleted):
         return None
     source = ctx.member.id, ctx.request.origin
     update = ctx.tx.updates.find_by_origin(*source)

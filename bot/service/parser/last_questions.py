@@ -29,8 +29,7 @@ def is_private_message(request: Request) -> bool:
     has_input = args.line or args.pressed or args.by_name  # typed text, a button or a form
     is_page = request.identity.platform is Platform.WEB and not has_input
     is_outside_chat = request.in_chat is False  # such as Slack's Home tab; None is the platform's default
-    is_overheard = request.unasked
-    return request.conversation.personal and not (is_overheard or is_page or is_outside_chat)
+    return request.conversation.personal and request.awaits_answer and not (is_page or is_outside_chat)
 
 
 def store_question(ctx: Context, reply: Reply) -> None:

@@ -196,8 +196,8 @@ def _render_own_view(ctx: Context, poll: QuickPoll) -> Card:
     card says so.
     """
     card = render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
-    # An `unasked` request, such as a card's automatic refresh, is not a press on that button.
-    asks_for_answer = poll.anonymous and poll.is_open(ctx.now) and not ctx.request.unasked
+    # A card's automatic refresh is not a press on that button.
+    asks_for_answer = poll.anonymous and poll.is_open(ctx.now) and ctx.request.awaits_answer
     if asks_for_answer and not ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id):
         return card.add_notes(ctx.l10n.text("You have not selected an option."))
     return card

@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from bot.sources import Overheard
 from tests.adapters.slack.rig import Scene
 from tests.rigs.waiting import until
 from tests.standins.slack import Message
@@ -25,7 +26,7 @@ def test_a_reply_under_a_message_of_ours_is_heard_with_both_references(here: Sce
     assert told.ok
     (request,) = here.core.requests
     assert (request.answers, request.message) == (f"C1:{notice.ts}", f"C1:{said.ts}")
-    assert request.unasked
+    assert isinstance(request.source, Overheard)
     assert request.args.line.startswith(f"{WORDS} <@UBOB|")
 
 
@@ -46,7 +47,7 @@ def test_a_reply_that_names_us_is_heard_once(here: Scene) -> None:
 
     until(lambda: here.core.requests)
     (request,) = here.core.requests
-    assert (request.unasked, request.args.line.strip()) == (False, WORDS)
+    assert (request.awaits_answer, request.args.line.strip()) == (True, WORDS)
     assert request.answers == f"C1:{notice.ts}"
 
 
@@ -55,7 +56,7 @@ def test_a_mention_of_somebody_whose_id_begins_like_ours_is_an_ordinary_reply(he
     here.people.talk("UANN", "C1", f"<@{bot}X> {WORDS}", thread=_post_notice(here))
 
     (request,) = here.core.requests
-    assert request.unasked
+    assert isinstance(request.source, Overheard)
 
 
 @pytest.mark.parametrize("user", ["USLACK", "USLACKBOT"])

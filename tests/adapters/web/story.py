@@ -24,6 +24,7 @@ from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import EVERYTHING
 from bot.requests import ConversationKey, Request
 from bot.service.dispatch import Dispatch
+from bot.sources import Sent
 from tests.rigs.office import WORDS, as_card, find_group
 
 FOUNDED = datetime(2026, 3, 2, 9, tzinfo=UTC)
@@ -228,7 +229,7 @@ class Story:
             who.identity,
             place or who.conversation,
             *split_command(words),
-            is_addressed=True,
+            source=Sent(is_addressed=True),
         )
         reply = await self.dispatch(request)
         if reply.is_question:
