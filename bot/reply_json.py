@@ -15,6 +15,7 @@ from typing import Any
 
 from bot import views
 from bot.domain.prose import ProseLine, Run
+from bot.placements import UntilRedrawn
 from bot.requests import Reply
 
 _CLASSES_BY_NAME = {
@@ -41,16 +42,13 @@ _OMITTED_FIELDS = frozenset(
         "is_quote",
         "is_saved",
         "is_step",
-        "keeps",
-        "lasts",
         "menu",
         "opens",
         "own",
+        "placement",
         "posted",
         "pressed_card",
         "quotes",
-        "replaces",
-        "settles",
         "shaped",
         "slot",
         "unsaved_texts",
@@ -77,6 +75,8 @@ _FIELDS_OMITTED_IF_EMPTY = frozenset(
     }
 )
 """Fields that are only written if they are set, for the same reasons."""
+_REDRAWN_KEY = "is_redrawn"
+"""All that is stored of a reply's placement: whether it is `UntilRedrawn`."""
 _JSON_SCALARS = frozenset({str, int, bool, NoneType})
 
 
@@ -104,11 +104,13 @@ def to_json(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
     if kind in _JSON_SCALARS:  # the most common case
         return value
     if (names := _list_written_fields(kind)) is not None:
-        pairs = {"is": kind.__name__}
+        pairs: dict[str, Any] = {"is": kind.__name__}
         for name in names:
             part = getattr(value, name)
             if part or name not in _FIELDS_OMITTED_IF_EMPTY:
                 pairs[name] = to_json(part)
+        if isinstance(value, Reply):
+            pairs[_REDRAWN_KEY] = isinstance(value.placement, UntilRedrawn)
         return pairs
     match value:
         case tuple():
@@ -131,8 +133,9 @@ def from_json(value: Any) -> Any:  # noqa: ANN401
         case {"is": "style", "style": str(style)}:
             return views.Style(style)
         case {"is": str(name)}:
-            return _CLASSES_BY_NAME[name](
-                **{key: from_json(item) for key, item in value.items() if key != "is"}
-            )
+            parts = {key: from_json(item) for key, item in value.items() if key != "is"}
+            if parts.pop(_REDRAWN_KEY, False):
+                parts["placement"] = UntilRedrawn()
+            return _CLASSES_BY_NAME[name](**parts)
         case _:
             return value

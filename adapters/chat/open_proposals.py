@@ -10,6 +10,7 @@ from cachetools import FIFOCache
 from bot.args import Args
 from bot.domain.people.people import IdentityKey
 from bot.facts.questions import NEVER_MIND_BUTTON, find_question
+from bot.placements import Settles
 from bot.requests import Reply
 from bot.views import Card
 
@@ -40,8 +41,7 @@ class OpenProposals:
         remembered proposal.
         """
         typed_press = reply.closes  # the (command, *arguments) of the button that a typed answer stands for
-        # A reply that `settles` is a result, which replaces the private message whose button was pressed.
-        if not (typed_press or reply.is_question or reply.settles):
+        if not (typed_press or reply.is_question or isinstance(reply.placement, Settles)):
             return ""
         message_id, presses = self._latest.pop(person, ("", set()))
         return message_id if typed_press in presses else ""

@@ -23,6 +23,7 @@ from adapters.demo.photos import attach_photo
 from adapters.demo.story import Story
 from bot.domain.people.people import Platform
 from bot.phrases import Localizers
+from bot.placements import Replaces
 from bot.ports import Address
 from bot.ports.files import ByteStream
 from bot.ports.messenger import Connection
@@ -292,7 +293,7 @@ class Chats(CastMessenger):
             reply = await self._dispatch(persona_request)
             # If a reply is `posted`, the outbox sends the result to the channel, so it is not posted here.
             needs_public_post = reply.public and not (reply.posted or conversation.personal)
-            if reply.replaces and isinstance(reply.view, Card):
+            if isinstance(reply.placement, Replaces) and isinstance(reply.view, Card):
                 await self.edit(address, str(number), reply.view)
             elif needs_public_post and isinstance(reply.view, Card):
                 await self.post(address, reply.view, mark="", repeat=False)

@@ -47,6 +47,7 @@ from adapters.slack.spans import Json, RenderTarget
 from bot.domain.keys import Key
 from bot.domain.refusal import command_hint
 from bot.phrases import Localizer, Localizers
+from bot.placements import Beside, Replaces, Settles
 from bot.ports import Undelivered
 from bot.requests import Reply, Request
 from bot.views import Card, Code, Form, Language, View
@@ -173,18 +174,27 @@ class Replies:
 
         If the bot cannot post here, a hint replaces that message instead.
         """
-        if reply.settles or (press.is_ephemeral and not reply.keeps):
+        if isinstance(reply.placement, Settles) or (
+            press.is_ephemeral and not isinstance(reply.placement, Beside)
+        ):
             reply_or_hint = await self.add_invite_hint(reply, press.request)
             await self._replace_pressed(press.response_url, reply_or_hint, press.request)
 
     async def _answer_with_message(self, press: Press, reply: Reply) -> None:
         """Shows the reply in place of the pressed message, or next to it."""
         request = press.request
-        replaces_ephemeral = press.is_ephemeral and not (reply.keeps or reply.public)
-        should_replace = reply.replaces or reply.settles or replaces_ephemeral
+        match reply.placement:
+            case Settles(lasts):
+                should_replace = True
+            case Beside(lasts):
+                should_replace = False
+            case Replaces():
+                should_replace, lasts = True, False
+            case _:
+                should_replace, lasts = press.is_ephemeral and not reply.public, False
         replaces_permanent = should_replace and not press.is_ephemeral
         # A reply that must last needs a new message, unless it replaces a permanent one.
-        needs_new_message = reply.lasts and not replaces_permanent
+        needs_new_message = lasts and not replaces_permanent
         if needs_new_message and await self.try_post_permanently(reply, request):
             if should_replace:
                 await self.respond(press.response_url, {"delete_original": True})
@@ -208,7 +218,7 @@ class Replies:
             return
         sending = self.respond(url, {**self.render_message(reply, request), "replace_original": True})
         _, _, reference = url.partition("#")  # "channel:ts" for a permanent message in a DM, otherwise empty
-        if reply.settles and reference:
+        if isinstance(reply.placement, Settles) and reference:
             await asyncio.gather(sending, self._record_answer(reference, reply, request))
         else:
             await sending
@@ -247,8 +257,8 @@ class Replies:
             await self._record_answer(f"{channel}:{message_ts}", Reply(closed_card), request)
 
     async def replace_step(self, step_url: str, reply: Reply, request: Request) -> None:
-        """Replaces the step that opened a modal with the modal's result, if the reply `settles` it."""
-        if step_url and reply.settles and isinstance(reply.view, Card):
+        """Replaces the step that opened a modal with the modal's result, if the reply `Settles` it."""
+        if step_url and isinstance(reply.placement, Settles) and isinstance(reply.view, Card):
             await self._replace_pressed(step_url, reply, request)
 
     async def update_modal(self, view_id: str, reply: Reply, request: Request, step_url: str = "") -> None:
@@ -284,10 +294,11 @@ class Replies:
         """
         request = mention.request
         thread = mention.thread or None
-        if reply.replaces and request.is_edit and request.conversation.personal:
+        replaces = isinstance(reply.placement, Replaces)
+        if replaces and request.is_edit and request.conversation.personal:
             await self._replace_answer(reply, request, thread)
             return
-        if reply.posted or reply.replaces:
+        if reply.posted or replaces:
             return  # the conversation already has a message with the answer
         if reply.public or request.conversation.personal:
             await self.post(reply, request, thread)
@@ -425,7 +436,9 @@ class Replies:
 
 def get_remaining_step_url(step_url: str, reply: Reply) -> str:
     """Returns the step that a modal still belongs to after this reply; "" if the reply ends it."""
-    has_ended = reply.settles and isinstance(reply.view, Card) and not reply.view.is_step
+    has_ended = (
+        isinstance(reply.placement, Settles) and isinstance(reply.view, Card) and not reply.view.is_step
+    )
     return "" if has_ended else step_url
 
 

@@ -28,6 +28,7 @@ from adapters.teams.handlers import BALLOT_COMMAND, Handlers, find_step_id
 from adapters.teams.payloads import IncomingActivity, Json, as_object
 from adapters.teams.render import CARD_CONTENT_TYPE, summarise_view
 from adapters.teams.replies import ReplyLocation, get_step_marker
+from bot.placements import Beside, Settles
 from bot.requests import Reply
 from bot.service.handler.error_replies import build_wait_reply
 from bot.service.handler.service import NotForUs
@@ -85,7 +86,7 @@ async def _show_reply(
 ) -> dict[str, Any]:
     """Shows the reply as a message of its own, or in place of the pressed card. Returns the response."""
     asks_for_personal_view = OWN_VIEW_KEY in data  # that view always takes the card's place
-    keeps_pressed_card = reply.keeps and not asks_for_personal_view
+    keeps_pressed_card = isinstance(reply.placement, Beside) and not asks_for_personal_view
     if not keeps_pressed_card:
         await handlers.replies.post_if_public(activity, reply)
         return await _replace_pressed_card(activity, data, reply, handlers)
@@ -102,9 +103,9 @@ async def _replace_pressed_card(
 ) -> dict[str, Any]:
     """Returns the response that shows the reply in place of the pressed card.
 
-    That only lasts until the next reload. If the reply `settles`, we therefore also edit the message itself.
+    That only lasts until the next reload. So a reply that `Settles` also edits the message itself.
     """
-    step_id = find_step_id(activity, data) if reply.settles else ""
+    step_id = find_step_id(activity, data) if isinstance(reply.placement, Settles) else ""
     if step_id:
         await handlers.wait_briefly(handlers.replies.replace_step(activity, step_id, reply))
     # If Teams does not refresh the message for this person, its next edit hides the reply. A voter
@@ -163,7 +164,7 @@ async def answer_dialog(activity: IncomingActivity, handlers: Handlers) -> dict[
     step_id = find_step_id(activity, data)
     press = partial(handlers.answer_press, activity, data)
     reply = await get_dialog_reply(activity, step_id, press, handlers)
-    if reply.settles and isinstance(reply.view, Card):
+    if isinstance(reply.placement, Settles) and isinstance(reply.view, Card):
         await handlers.wait_briefly(handlers.replies.replace_step(activity, step_id, reply))
         if not reply.view.is_step:
             step_id = ""  # that message now shows a result, which the dialog's buttons must not replace

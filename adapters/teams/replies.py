@@ -38,6 +38,7 @@ from adapters.teams.reference import PERSONAL, MessageReference, Reference
 from adapters.teams.render import render_view
 from adapters.teams.spans import Audience
 from bot.phrases import Localizers, gettext_noop
+from bot.placements import Replaces, Settles
 from bot.ports import Gone, Undelivered
 from bot.requests import Reply
 from bot.views import Card, Form, View
@@ -130,9 +131,10 @@ class Replies:
         if reply.posted:
             return []
         message = self._build_message(activity, reply.view)
-        if reply.replaces and await self._edit_earlier_reply(activity, reply, message):
+        replaces = isinstance(reply.placement, Replaces)
+        if replaces and await self._edit_earlier_reply(activity, reply, message):
             return []
-        if (reply.public and not reply.replaces) or activity.conversation.personal:
+        if (reply.public and not replaces) or activity.conversation.personal:
             return [(activity.thread, message)]
         if await self.get_messenger(activity).send_targeted(activity.thread, activity.sender_id, message):
             return []
@@ -143,7 +145,7 @@ class Replies:
             # received, so that people neither think that we lost a ballot nor that we counted a refused one.
             note = CANNOT_MESSAGE_NOTE if reply.refused else REQUEST_RECEIVED_NOTE
             return [self._build_note(activity, reply, note)]
-        if reply.replaces:
+        if replaces:
             return [private_message]
         return [private_message, self._build_note(activity, reply, REPLIED_PRIVATELY_NOTE)]
 
@@ -203,7 +205,7 @@ class Replies:
     def close_proposal(self, activity: IncomingActivity, reply: Reply) -> None:
         """Replaces a proposal's message with the reply's title, if the sender has answered it by typing."""
         if message_id := self.proposals.pop_answered(activity.identity, reply):
-            closing_reply = Reply(build_closed_card(reply), settles=True)
+            closing_reply = Reply(build_closed_card(reply), placement=Settles())
             self.run_later(self.replace_step(activity, message_id, closing_reply))
 
     async def send_separately(self, activity: IncomingActivity, reply: Reply) -> ReplyLocation:
@@ -230,13 +232,13 @@ class Replies:
         return l10n.card(l10n.words("I have replied in a new message."))
 
     async def replace_step(self, activity: IncomingActivity, step_id: str, reply: Reply) -> bool:
-        """Edits the message `step_id` to show the reply, if the reply `settles`.
+        """Edits the message `step_id` to show the reply, if the reply `Settles` it.
 
         Returns whether the message has been edited. After a temporary error, it returns False and retries in
         the background. The edit is needed because a card in the HTTP response to a press only lasts until the
         next reload.
         """
-        if not (step_id and reply.settles):
+        if not (step_id and isinstance(reply.placement, Settles)):
             return False
         self._record_private_reply(activity, reply, activity.thread, step_id)
         messenger = self.get_messenger(activity)
@@ -257,7 +259,7 @@ class Replies:
 
         The person who pressed sees it anyway.
         """
-        if reply.public and not reply.replaces and not activity.conversation.personal:
+        if reply.public and not isinstance(reply.placement, Replaces) and not activity.conversation.personal:
             try:
                 message = self._build_message(activity, reply.view)
                 await self.deliver(activity, reply, activity.thread, message)

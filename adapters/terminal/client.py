@@ -12,6 +12,7 @@ from adapters.chat.addressing import drop_slash_command
 from adapters.demo.cast import Persona
 from adapters.terminal.messenger import CardMessenger, Message
 from bot.args import Args, split_command
+from bot.placements import Replaces, Settles
 from bot.requests import ConversationKey, Hints, Reply, Request
 from bot.service.dispatch import Dispatch
 from bot.sources import Sent
@@ -76,8 +77,7 @@ class Client:
         # `posted` means that the outbox sends the result as a message of its own.
         if isinstance(reply.view, Form) or reply.posted:
             return reply
-        # `replaces` changes the pressed message for everybody, and `settles` replaces a step with its result.
-        if pressed and (reply.replaces or reply.settles):
+        if pressed and isinstance(reply.placement, Replaces | Settles):
             message = pressed
             message.card = reply.view
             # As an unread message, it is printed again.

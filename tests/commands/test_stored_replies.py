@@ -1,10 +1,12 @@
 """A retry gets the stored reply, also if a replica of the previous release has stored it or reads it."""
 
+import json
 from dataclasses import replace
 
 import pytest
 from sqlalchemy import delete
 
+from bot.placements import Settles, UntilRedrawn
 from bot.ports import Transaction
 from bot.reply_json import decode_reply, encode_reply
 from bot.requests import AnswerSlot, Reply
@@ -20,8 +22,9 @@ every_reply = pytest.mark.parametrize(
         Reply(CARD, is_saved=True, slot=AnswerSlot("update:1", "5a17")),
         Reply(CARD, is_question=True).as_step(),
         Reply(Form("Update", "update", (), "Post", "en")),
+        Reply(CARD, placement=UntilRedrawn()),
     ],
-    ids=["receipt", "preview", "form"],
+    ids=["receipt", "preview", "form", "sign-up"],
 )
 
 
@@ -72,3 +75,9 @@ def test_the_previous_release_reads_a_reply(office: Office, reply: Reply) -> Non
     office.do(lambda tx: store_reply(tx, "key", reply))
 
     assert_same(office.do(load_like_previous_release), reply)
+
+
+def test_a_stored_reply_has_only_keys_that_the_previous_release_knows() -> None:
+    stored = json.loads(encode_reply(Reply(CARD, placement=Settles(lasts=True))))
+
+    assert stored.keys() == {"is", "view", "public", "refused", "is_redrawn", "created"}

@@ -17,6 +17,7 @@ from adapters.teams.app import TeamsApp
 from adapters.teams.button_data import parse_button
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people.closed_accounts import record_account_status
+from bot.placements import Replaces
 from bot.views import Style
 from tests.adapters.teams.rig import connection
 from tests.crowd.browser import Browser
@@ -232,7 +233,7 @@ class TeamsChat:
         reply = self._world.exchanges[-1].reply
         is_in_channel = message.place.channel in self._channels.values()
         keeps_channel_card = is_in_channel and reply.pressed_card is not None
-        is_channel_card = keeps_channel_card or (reply.public and reply.replaces)
+        is_channel_card = keeps_channel_card or (reply.public and isinstance(reply.placement, Replaces))
         return replace(screen, is_shared=screen.is_shared or is_channel_card)
 
     def _read_card(self, person: Person, shown: Message | Dialog, card: Json) -> Screen:

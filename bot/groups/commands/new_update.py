@@ -51,6 +51,7 @@ from bot.groups.destinations import (
 )
 from bot.groups.previews import DRAFT_FIELD, choose_group, list_further_groups, preview_text, show_draft
 from bot.groups.unposted import UNPOSTED_REMINDER_DELAY
+from bot.placements import Replaces
 from bot.requests import Reply
 from bot.views import Button, Form, Style, Text
 from bot.votes.cards import endorsements
@@ -275,7 +276,7 @@ def apply_message_edit(ctx: Context, new_content: UpdateContent) -> Reply:
     ctx.tx.update_drafts.change(draft.id, content)
     preview = show_draft(ctx, replace(draft, content=content), choose_group(ctx, content.text))
     # In a private chat, the new preview replaces the earlier one.
-    return replace(preview, replaces=ctx.request.conversation.personal)
+    return replace(preview, placement=Replaces()) if ctx.request.conversation.personal else preview
 
 
 def require_own_draft(ctx: Context, number: str) -> UpdateDraft:

@@ -25,6 +25,7 @@ from bot.home.commands.start import is_first_message, show_introduction
 from bot.people.commands.mail import stop_emails_button
 from bot.people.leaving import can_report_leaving
 from bot.phrases import Localizer
+from bot.placements import Replaces
 from bot.requests import Reply
 from bot.views import Button, Card, Form, Style
 
@@ -104,7 +105,7 @@ def set_conversation_language(ctx: Context) -> Reply:
     code = read_language(ctx, ctx.text("language"))
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
     ctx.tx.conversations.follow(conversation.id, conversation.follows, languages=(code,))
-    return Reply(_render_greeting(ctx, ctx.localizers(code)), public=True, replaces=True)
+    return Reply(_render_greeting(ctx, ctx.localizers(code)), public=True, placement=Replaces())
 
 
 @router.command(
@@ -140,7 +141,7 @@ def answer_thanks(ctx: Context) -> Reply:
 )
 def drop_question(ctx: Context) -> Reply:
     """Replaces a question that the sender has declined with a note that nothing has changed."""
-    return replace(ctx.done("OK. Nothing has been changed."), replaces=True)
+    return replace(ctx.done("OK. Nothing has been changed."), placement=Replaces())
 
 
 @router.command(

@@ -49,6 +49,7 @@ from bot.meetings.registrations import list_voter_ids, store_answer
 from bot.meetings.sign_up_reminders import is_sign_up_request
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import appoint_delegate, can_appoint_delegate
+from bot.placements import UntilRedrawn
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Button, Element, Form, Strong, Style, Text, join_facts, plain
@@ -214,13 +215,13 @@ def _show_answer(ctx: Context, meeting: Meeting, organisation: Organisation, att
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )
     # The sender may have pressed a button in a message that asks them to sign up. The redrawer will edit that
-    # message to show their answer, and with `is_redrawn` this reply is only shown until then. The edited
+    # message to show their answer, and this reply is only shown until then. The edited
     # message has no warning and no offer to cancel the sign-up, so a reply with either must stay.
     has_voter_warning = any(isinstance(line, Text) and line.style is Style.NOTICE for line in voter_lines)
     if sign_off_offer or has_voter_warning:
         return reply
-    pressed_message = ctx.request.pressed
-    return replace(reply, is_redrawn=is_sign_up_request(ctx.tx, pressed_message, ctx.member.id))
+    is_redrawn = is_sign_up_request(ctx.tx, ctx.request.pressed, ctx.member.id)
+    return replace(reply, placement=UntilRedrawn()) if is_redrawn else reply
 
 
 def _propose_answer(ctx: Context, meeting: Meeting, attendance: Attendance) -> None:

@@ -8,6 +8,7 @@ import secrets
 
 from bot.domain.prose import parse_plain_text
 from bot.phrases import Localizer, Localizers
+from bot.placements import Beside
 from bot.requests import Reply
 from bot.views import Card, Prose
 
@@ -24,8 +25,8 @@ def build_fallback(reply: Reply, error: Exception, localizers: Localizers) -> Re
     log.error(message, exc_info=error, extra={"reference": reference})
     l10n = localizers(reply.view.language)
     if reply.is_saved:
-        return Reply(_render_saved(reference, l10n), keeps=True, is_saved=True)
-    return Reply(_render_unsaved(reply.unsaved_texts, reference, l10n), keeps=True, refused=True)
+        return Reply(_render_saved(reference, l10n), placement=Beside(), is_saved=True)
+    return Reply(_render_unsaved(reply.unsaved_texts, reference, l10n), placement=Beside(), refused=True)
 
 
 def _render_saved(reference: str, l10n: Localizer) -> Card:

@@ -1,22 +1,8 @@
 """Decides whether a reply replaces the message whose button was pressed, or appears next to it.
 
 Usually the message stays. A *step* is replaced: a private preview or question such as “Post this?”, whose
-buttons are of no use once one of them has worked. This file only sets fields of `Reply`, and the adapters
-follow them:
-
-- `settles`: the reply permanently replaces the private message that the request came from.
-- `keeps`: that message stays, and the reply is a new message or dialog.
-- `lasts`: the reply must still be there after a reload, so it cannot be ephemeral.
-- `closes`: the button that a typed answer has pressed, so that its message loses its buttons.
-- `opens`: the button that opens a form, for a typed message.
-
-It decides by these fields:
-
-- `reply.replaces`: the handler itself asks for the replacement.
-- `reply.public`, `reply.posted`: the whole conversation sees the reply, or gets the result through the
-  outbox.
-- `request.clicked_at`: when a button was pressed; None for typed text and for a submitted form.
-- `command.only_shows`: the command stores no more than a preview or a link.
+buttons are of no use once one of them has worked. This file sets `placement`, `closes` and `opens` of a
+`Reply`, and the adapters follow them.
 """
 
 from dataclasses import replace
@@ -24,44 +10,44 @@ from dataclasses import replace
 from bot.args import IN_PLACE_FIELD, Args
 from bot.commands.command import Command
 from bot.commands.proposals import AGREEMENT_FIELD, OPEN_FORM_FIELD
+from bot.placements import Beside, Replaces, Settles, UntilRedrawn, Usual
 from bot.requests import TYPED_LINE_COMMAND, Reply, Request
 from bot.views import Form
 
 
 def place_reply(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
-    """Returns the reply with its flags. `line` is the text that was typed, or that a button has carried."""
+    """Returns the reply with its placement. `line` is the text that was typed, or that a button carries."""
     is_typed = bool(line) and request.clicked_at is None
     if is_typed:
         return _place_after_typing(reply, request, command, line)
     if line:
         reply = _adapt_to_text(reply, request, line)
     is_ballot = command is not None and command.is_for_ballot
-    # With `is_redrawn`, the redrawer is about to make the pressed message say the same as the reply.
-    if is_ballot or not request.awaits_answer or reply.is_redrawn:
-        return reply  # without flags, it replaces the card for this person only
+    if is_ballot or not request.awaits_answer or isinstance(reply.placement, UntilRedrawn):
+        return reply
     return _place_after_press(reply, request, command)
 
 
 def _place_after_typing(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
     """Makes the reply a new message. After a typed “yes”, the question before it also loses its buttons."""
-    if request.from_step and (reply.replaces or _completes_step(reply, request, command)):
+    if request.from_step and (
+        isinstance(reply.placement, Replaces) or _completes_step(reply, request, command)
+    ):
         reply = replace(reply, closes=(request.command, *request.args.to_button()))
     reply = _adapt_to_text(reply, request, line)
     return _mark_step(reply) if request.awaits_answer else reply
 
 
 def _place_after_press(reply: Reply, request: Request, command: Command | None) -> Reply:
-    """Sets the flags for the reply to a button or a submitted form."""
-    if reply.public and reply.replaces:  # the command has decided, as for the new numbers of a poll
+    """Places the reply to a button or a submitted form."""
+    asks_to_replace = isinstance(reply.placement, Replaces)
+    if reply.public and asks_to_replace:  # the command has decided, as for the new numbers of a poll
         return reply
     reply = _mark_step(reply)
-    replaces_message = reply.replaces or _replaces_step(reply, request, command)
-    return replace(
-        reply,
-        settles=replaces_message,
-        keeps=not replaces_message,
-        lasts=_must_survive_reload(reply, request, command),
-    )
+    lasts = _must_survive_reload(reply, request, command)
+    if asks_to_replace or _replaces_step(reply, request, command):
+        return replace(reply, placement=Settles(lasts))
+    return replace(reply, placement=Beside(lasts))
 
 
 def _mark_step(reply: Reply) -> Reply:
@@ -119,8 +105,8 @@ def _adapt_to_text(reply: Reply, request: Request, line: str) -> Reply:
         return replace(reply, opens=reply.opens or _build_opener(request, line))
     if request.is_edit:  # the reply may replace our answer to the earlier version
         return reply
-    if reply.replaces and request.conversation.personal:
-        return replace(reply, replaces=False)
+    if isinstance(reply.placement, Replaces) and request.conversation.personal:
+        return replace(reply, placement=Usual())
     return reply
 
 

@@ -1,5 +1,6 @@
 """Answers a platform's request to refresh a channel card, for a reader who gets no personal view of it."""
 
+from bot.placements import Replaces
 from bot.ports import Transaction
 from bot.ports.viewers import ChannelViewer
 from bot.requests import Reply, Request
@@ -23,4 +24,4 @@ def show_public_card(tx: Transaction, service: Service, request: Request) -> Rep
     card = render_posted(tx, key, channel.languages, service.localizers, service.url)
     if not service.has_pages(request):
         card = remove_page_links_from_card(card, service.url, service.localizers(card.language))
-    return Reply(card, public=True, replaces=True)
+    return Reply(card, public=True, placement=Replaces())

@@ -16,6 +16,7 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.quick_polls import MAX_POLL_DURATION, QuickPoll, change_answer
+from bot.placements import Replaces
 from bot.requests import Reply
 from bot.views import Card
 from bot.votes.cards.poll_options import render_answer_note
@@ -55,12 +56,12 @@ def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
     if ctx.in_chat and is_private:
         card = render_private_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
         # With `quotes`, this reply is edited when the poll's text changes.
-        return Reply(card, replaces=True, quotes=Key.POLL.of(poll.id))
+        return Reply(card, placement=Replaces(), quotes=Key.POLL.of(poll.id))
     if not can_show_here(ctx, poll):
         return Reply(render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id))
     if is_private or not _is_pressed(ctx):
-        return Reply(render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True)
-    return Reply(_render_shared(ctx, poll), public=True, replaces=True)
+        return Reply(render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id), placement=Replaces())
+    return Reply(_render_shared(ctx, poll), public=True, placement=Replaces())
 
 
 def _render_shared(ctx: Context, poll: QuickPoll) -> Card:

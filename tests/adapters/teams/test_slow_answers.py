@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from bot.placements import Settles
 from bot.ports import Overloaded
 from bot.requests import Reply
 from bot.views import Actions, Button, Card, Form, Line
@@ -52,7 +53,7 @@ def test_the_answer_to_a_slow_button_takes_the_place_of_its_preview(
     fake: FakeTeams, bot: Bot, teams: Client, ann: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     preview = Card("Post this?", (Actions((Button("Post it", "save"),)),), "en", is_step=True)
-    bot.core.replies |= {"preview": Reply(preview), "save": said("Posted", settles=True)}
+    bot.core.replies |= {"preview": Reply(preview), "save": said("Posted", placement=Settles())}
     teams.message(ann, "preview")
     (message,) = until(lambda: fake.personal(ann))
     slow_down(bot, monkeypatch)
