@@ -83,7 +83,9 @@ async def prepare_meeting(folder: Path, people: int, size: Size) -> tuple[OpenVo
 def _send_round(tx: Transaction, like: int) -> None:
     """The call is not opened, so that its messages do not disturb the measurement."""
     vote = expect(tx.votes.get(like))
-    call = tx.votes.add_draft(vote.group_id, FIRST, vote.rule, vote.closes_at, None, None, chose_close=False)
+    call = tx.votes.add_draft(
+        vote.group_id, FIRST, vote.rule, vote.closes_at, None, None, is_deadline_chosen=False
+    )
     tx.minutes.add_consensus_call(MEETING, call.id)
 
 

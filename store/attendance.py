@@ -1,7 +1,7 @@
 """Attendance: which organisations were present in the sessions of a meeting.
 
 Each check-in or roll-call entry is a `Mark`. Marks are appended and never changed: a later one overrides an
-earlier one. The marks of cancelled sessions, which have a `dropped_at`, are not returned.
+earlier one. The marks of cancelled sessions are not returned.
 """
 
 from collections.abc import Sequence

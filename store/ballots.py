@@ -1,9 +1,8 @@
 """Reads and counts the ballots of votes, and stores recusals. `store.casting` stores new ballots.
 
-A unit is an organisation or person with one vote, and the roll lists the units of a vote. A unit that recuses
-itself takes no part in that vote. A unit has at most one current ballot per rank (delegate or alternate).
-Ballots that were changed or withdrawn move to the table `superseded`. In a sealed vote, the choices are
-encrypted until the count.
+A unit that recuses itself takes no part in that vote. A unit has at most one current ballot per rank
+(delegate or alternate). Ballots that were changed or withdrawn move to the table `superseded`. In a sealed
+vote, the choices are encrypted until the count.
 """
 
 from collections.abc import Mapping, Sequence

@@ -1,20 +1,17 @@
 """The changes of meetings that are announced in their channels.
 
-A change is pending for a while, so that corrections end up in the same announcement. Its `heard` maps each
-fact that has changed to its earlier value, which is the one that the channels last heard.
+A change is pending for a while, so that corrections end up in the same announcement.
 """
 
 from collections.abc import Mapping, Sequence
-from functools import partial
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from bot.domain.meetings.meetings import AnnouncedChange
 from store.schema.meetings import meeting_changes
 from store.statements.queries import read_row
 from store.statements.subject import Subject
-
-_read_change = partial(read_row, AnnouncedChange)
 
 
 class MeetingChanges(Subject):
@@ -24,7 +21,7 @@ class MeetingChanges(Subject):
         If a fact changes twice, the value from before the first change stays.
         """
         if pending := self._lock_pending(meeting_id):
-            self._sql.update(meeting_changes, pending.id, heard={**old_facts, **pending.heard})
+            self._sql.update(meeting_changes, pending.id, heard={**old_facts, **pending.old_facts})
         else:
             self._sql.insert(meeting_changes, meeting_id=meeting_id, heard=dict(old_facts))
 
@@ -47,3 +44,7 @@ class MeetingChanges(Subject):
         query = select(meeting_changes).where(columns.meeting_id == meeting_id, columns.shown_at.is_(None))
         row = self._sql.lock_rows(query.order_by(columns.id)).first()
         return None if row is None else _read_change(row)
+
+
+def _read_change(row: Row[Any]) -> AnnouncedChange:
+    return read_row(AnnouncedChange, row, old_facts=row.heard)

@@ -1,7 +1,4 @@
-"""Reads the roll of a vote: the list of units that may vote, which is frozen when the vote opens.
-
-A unit is an organisation ("o12"), a seat ("s3") or a person ("m7").
-"""
+"""Reads the roll of a vote: the list of units that may vote, which is frozen when the vote opens."""
 
 from collections.abc import Sequence
 from typing import Any

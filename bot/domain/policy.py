@@ -4,8 +4,6 @@
 `_ALLOWED_RELATIONS` lists the relations that allow each action, such as “lead of the group” or “author”, and
 `_RELATION_TESTS` checks each relation. One of them is enough.
 
-- A unit is what has one vote. Related organisations, such as a parent and its branches, form one unit. The
-  roll of a vote lists the units that may vote in it.
 - A delegate votes for an organisation, and an alternate is the delegate's backup. A representative
   represents an organisation in one group.
 - A body is a group whose votes are cast by the holders of seats, such as a board.

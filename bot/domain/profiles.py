@@ -1,9 +1,5 @@
 """Vote profiles: the rules for each kind of vote, from the community's file (RULES §4).
 
-A profile is a named template, such as "plenary-motion", that says who votes, how long for, and which quorum
-and majority apply. A unit is what has one vote: an organisation, a person or a seat. The roll of a vote lists
-the units that may vote in it.
-
 “Seat” has two meanings here. In `Body.SEATS` and in elections it is a place on a board, council or committee.
 In `Kind` and `Profile.seats`, the number of seats is the number of options that win.
 """
@@ -209,7 +205,10 @@ class ElectionRules:
 
 @dataclass(frozen=True, slots=True)
 class Profile:
-    """The rules for one kind of vote, under a name that the community chose."""
+    """A named set of voting rules from the community file, such as "plenary-motion".
+
+    It says who votes, for how long, and which quorum and majority apply. A `Rule` is one vote's copy of it.
+    """
 
     slug: str
     names: tuple[tuple[str, str], ...]

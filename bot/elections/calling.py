@@ -1,9 +1,8 @@
 """Calls an election: stores it, opens its nominations and notifies the voters.
 
 The commands `call-election` and `elect` share this code. An election fills seats of a body, such as a board,
-or an office of a club, such as Treasurer. A `Profile` is a set of voting rules from the community file; those
-with `profile.election` are for elections. The voting group is the body itself or the plenary, as
-`profile.body` says.
+or an office of a club, such as Treasurer. It needs a `Profile` with `profile.election`. The voting group is
+the body itself or the plenary, as `profile.body` says.
 """
 
 from collections.abc import Sequence

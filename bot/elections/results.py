@@ -115,7 +115,7 @@ def _draft_follow_up_vote(tx: Transaction, previous: Vote, rule: Rule, window: t
         closes_at=tx.now + window,
         opens_at=None,
         meeting_id=previous.meeting_id,
-        chose_close=window != usual_window,  # whether its period differs from the profile's
+        is_deadline_chosen=window != usual_window,
     )
     tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
     if previous.item_id:

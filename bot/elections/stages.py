@@ -237,7 +237,7 @@ def _draft_vote(
         closes_at=(opens_at or tx.now) + profile.window,
         opens_at=opens_at,
         meeting_id=election.meeting_id,
-        chose_close=False,  # the deadline is the profile's usual one
+        is_deadline_chosen=False,
     )
     tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
     tx.elections.add_vote(election.id, vote.id, candidate_id)

@@ -69,8 +69,7 @@ def with_meeting_deadline(tx: Transaction, election: Election, vote: Vote) -> Vo
     if min_voting_period > MAX_SHOW_OF_HANDS_WINDOW or _has_missed_meeting(tx, election, meeting):
         return vote
     closes_at = max(meeting.ends_at, tx.now + min_voting_period)
-    # `chose_close` says that the vote has a deadline of its own, instead of the profile's usual period.
-    return replace(vote, closes_at=closes_at, chose_close=True)
+    return replace(vote, closes_at=closes_at, is_deadline_chosen=True)
 
 
 def _has_missed_meeting(tx: Transaction, election: Election, meeting: Meeting) -> bool:

@@ -68,7 +68,7 @@ def read_item_as_listed(tx: Transaction, item: Item) -> Item:
 
 def _list_sessions(tx: Transaction, meeting: Meeting) -> Sequence[Session]:
     """Returns the meeting's sessions. Cancelled ones are included only if the whole meeting is cancelled."""
-    return tx.sessions.of_meeting(meeting.id, with_cancelled=meeting.dropped_at is not None)
+    return tx.sessions.of_meeting(meeting.id, with_cancelled=meeting.cancelled_at is not None)
 
 
 def resolve_item_state(tx: Transaction, item: Item) -> Item:

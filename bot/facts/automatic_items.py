@@ -56,7 +56,7 @@ def add_automatic_items(tx: Transaction, meeting_id: int) -> None:
         if source not in known_sources:
             _add_item(tx, meeting_id, source, is_usual=is_usual)
     _add_vote_items(tx, meeting_id)
-    if is_upcoming and meeting.dropped_at is None:
+    if is_upcoming and meeting.cancelled_at is None:
         _add_repeating_items(tx, meeting_id)
     _apply_usual_order(tx, meeting)
 

@@ -105,7 +105,7 @@ def _select_movable(
         key: meeting
         for key, meeting in stored.items()
         if key.startswith(CALENDAR_KEY_PREFIX) and key not in begun_keys and meeting.id not in moved_ids
-        if meeting.dropped_at is None and meeting.starts_at > tx.now
+        if meeting.cancelled_at is None and meeting.starts_at > tx.now
     }
 
 

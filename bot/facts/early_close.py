@@ -4,9 +4,8 @@ There are three ways. A vote whose rule says so closes automatically when all ha
 which is a short vote during a meeting, can be closed once all have voted. And the chair can give a minute's
 notice.
 
-A unit is one voter: an organisation, a seat or a person. Its delegate votes for it, or else the alternate. A
-recused unit has stood aside because of a conflict of interest. An "entered" ballot is one that a secretary
-has entered for a member in the room.
+The delegate votes for a `Unit`, or else the alternate. A recused unit has stood aside because of a conflict
+of interest. An "entered" ballot is one that a secretary has entered for a member in the room.
 
 `Rule.room_minutes` is how long a vote must be open before the chair can give notice; 0 means that the chair
 cannot. It does not apply to a show of hands.

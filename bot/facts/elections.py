@@ -1,11 +1,11 @@
 """Queries about elections: their votes and winners, the cap on seats, and who fills a vacant seat.
 
 An election fills seats, which are identified by slugs. It takes nominations and then holds one or more votes,
-under the rules of its profile, a type of vote from the community file. An unopposed candidate is confirmed in
-a yes/no vote (`Kind.MOTION`). A rerun is a new vote that repeats an earlier one.
+under the rules of its `Profile`. An unopposed candidate is confirmed in a yes/no vote (`Kind.MOTION`). A
+rerun is a new vote that repeats an earlier one.
 
-The cap is the maximum number of seats for one voting unit, which is a topmost organisation with all those
-below it; 0 means no cap. A seat that becomes vacant soon after an election is offered to the runners-up.
+The cap is the maximum number of seats for one `Unit`; 0 means no cap. A seat that becomes vacant soon after
+an election is offered to the runners-up.
 
 A `Candidate` has a `key`, which is their option in the votes, once they are on the ballot. Their `seat` is
 the one that they have won or were offered, if any. `tx.seats.find_entry` returns a seat's definition, with

@@ -6,8 +6,6 @@ replaces an earlier one. In a club, each person is an organisation of their own.
 
 Nothing else makes somebody present: a ballot can be cast from home. A session counts as running while it
 `is_open_for_check_in`: from shortly before its start until its end.
-
-A profile is a type of vote from the community file, and its `window` is the usual duration.
 """
 
 from collections.abc import Mapping, Sequence

@@ -4,8 +4,7 @@ A club's meeting can end a vote or election that opened at its own agenda item (
 `Rule.room_minutes` is the number of minutes that it must stay open first. 0 means that the meeting cannot end
 it. Any other such vote is for those who are present, unless its item `asks_everybody`.
 
-A profile is a type of vote from the community file. A show of hands is a vote of a "room profile", which is
-so short that it is held in the room anyway.
+A show of hands is a vote of a "room profile", which is so short that it is held in the room anyway.
 """
 
 from collections.abc import Sequence

@@ -47,7 +47,7 @@ _TRAVEL_FACTS = (Fact.CANCELLED, Fact.START, Fact.PLACE, Fact.SITE)
 
 def collect_meeting_facts(tx: Transaction, meeting: Meeting) -> Facts:
     facts: dict[str, str] = {
-        Fact.CANCELLED: "yes" if meeting.dropped_at else "",
+        Fact.CANCELLED: "yes" if meeting.cancelled_at else "",
         Fact.START: meeting.starts_at.isoformat(),
         Fact.LAST_DAY: to_local(meeting.ends_at, meeting.zone).date().isoformat(),
         Fact.LINK: hash_text(meeting.link) if meeting.link else "",

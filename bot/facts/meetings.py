@@ -1,7 +1,7 @@
 """Queries about meetings: which come next, their deadlines, sessions and votes, and who attends.
 
 Each person answers “Are you coming?” for themselves. Their organisation has an answer too, its
-`Registration`, whose `member_id` is the person who gave it. A meeting with a `dropped_at` is cancelled.
+`Registration`, whose `member_id` is the person who gave it.
 
 A `Phase` is a due date that depends on the meeting's date, such as `PAPERS` for the groups' reports. The
 community sets the usual ones, and a meeting can have its own in `tx.phases`. A `Deadline` is what reminders
@@ -48,7 +48,7 @@ def find_preparation_start(tx: Transaction, meeting: Meeting) -> datetime:
     This is the end of the previous meeting, plus a break if the two are more than a few days
     (`REMINDER_MERGE_WINDOW`) apart.
     """
-    ends = [m.ends_at for m in tx.meetings.all() if m.ends_at < meeting.starts_at and m.dropped_at is None]
+    ends = [m.ends_at for m in tx.meetings.all() if m.ends_at < meeting.starts_at and m.cancelled_at is None]
     if not ends:
         return BEGINNING_OF_TIME
     previous_end = max(ends)

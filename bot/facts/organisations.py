@@ -1,8 +1,7 @@
 """Queries about organisations: their category, their voting unit and their people.
 
-An organisation's category (`kind`) comes from the community file, and decides where it can vote. Related
-organisations form one voting unit, for which the delegate of the topmost one votes. An `OrganisationRow` is
-one row of a list to import.
+An organisation's category (`kind`) comes from the community file, and decides where it can vote. An
+`OrganisationRow` is one row of a list to import.
 """
 
 from collections.abc import Iterable, Sequence

@@ -52,7 +52,7 @@ def list_groups_without_report(tx: Transaction, meeting: Meeting) -> list[Group]
 
 
 def find_previous_meeting(tx: Transaction, meeting: Meeting) -> Meeting | None:
-    earlier = [m for m in tx.meetings.all() if m.starts_at < meeting.starts_at and m.dropped_at is None]
+    earlier = [m for m in tx.meetings.all() if m.starts_at < meeting.starts_at and m.cancelled_at is None]
     return earlier[-1] if earlier else None
 
 

@@ -42,7 +42,7 @@ def is_step_automatic(tx: Transaction, routine: Routine, subject_id: int) -> boo
         vote = tx.votes.get(subject_id)
         return vote is not None and _is_unchallenged(tx, vote)
     meeting = tx.meetings.get(subject_id)
-    if meeting is None or meeting.dropped_at is not None:
+    if meeting is None or meeting.cancelled_at is not None:
         return False
     minutes = tx.minutes.get(subject_id)
     if routine is Routine.DRAFT:
@@ -105,7 +105,7 @@ def opens_with_item(tx: Transaction, item: Item) -> bool:
     is_later_round = vote.drafted_at >= meeting.ends_at and tx.elections.of_vote(vote.id) is not None
     if is_later_round or _was_refused(tx, vote, meeting):
         return False
-    return meeting.dropped_at is None and _is_recent(tx, meeting)
+    return meeting.cancelled_at is None and _is_recent(tx, meeting)
 
 
 def has_missed_item(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:

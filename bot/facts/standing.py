@@ -5,7 +5,7 @@ organisation stays active through acts: an update, a ballot, a call, or attendan
 once in the time that `community.standing.within` sets. An `Engagement` has one organisation's recent acts in
 one group, and its earlier changes of standing (`steps`). An override is a standing that a person has set.
 
-Acts are stored by unit, which is the id of a voter: "o5" for an organisation, "m7" for a person.
+Acts are stored by the id of a `Unit`.
 """
 
 from collections import defaultdict

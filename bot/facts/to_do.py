@@ -1,6 +1,6 @@
 """Collects what a member has to do: votes, action items, reports, signing up and claims to confirm.
 
-A member votes for a unit (an organisation, a seat or themselves), with the rank of delegate or alternate.
+A member votes for a `Unit`, with the rank of delegate or alternate.
 """
 
 from collections.abc import Iterator, Sequence

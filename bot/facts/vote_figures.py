@@ -1,8 +1,7 @@
 """Counts the stored ballots of a vote, and says how much of the result may be shown.
 
-A unit is one voter: an organisation with all those below it, a seat, or a person. A vote's roll is its list
-of units. The ballot of a unit's delegate counts, and the alternate's only if the delegate casts none. A unit
-can recuse itself because of a conflict of interest. A consensus call has no ballots, and so no figures.
+The ballot of a unit's delegate counts, and the alternate's only if the delegate casts none. A unit can recuse
+itself because of a conflict of interest. A consensus call has no ballots, and so no figures.
 """
 
 from collections.abc import Mapping

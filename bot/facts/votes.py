@@ -1,9 +1,7 @@
 """Queries about votes: which are open, and who can still vote or object.
 
-A unit is one voter: an organisation with all those below it, a seat, or a person. A vote's `rule.body` says
-who votes: the whole plenary, the organisations in a `GROUP`, the holders of seats, or a group's
-representatives as `PERSONS`. Its roll is its list of units, which is fixed when it opens. A `Step` is one
-event in its history.
+A vote's `rule.body` says who votes: the whole plenary, the organisations in a `GROUP`, the holders of seats,
+or a group's representatives as `PERSONS`. A `Step` is one event in its history.
 
 People vote for a unit with a rank: the delegate's ballot counts, and the alternate's only if the delegate
 casts none. A unit can recuse itself because of a conflict of interest.

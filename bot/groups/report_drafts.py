@@ -53,7 +53,7 @@ def list_copied_updates(tx: Transaction, group_id: int, saved: SavedReport) -> l
     meeting_starts = (
         meeting.starts_at
         for meeting in tx.meetings.all()
-        if meeting.starts_at <= saved.at and meeting.dropped_at is None
+        if meeting.starts_at <= saved.at and meeting.cancelled_at is None
     )
     since = max(meeting_starts, default=BEGINNING_OF_TIME)
     # Adding `datetime.resolution` includes an update that was posted at the very moment of saving.

@@ -44,7 +44,7 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
     """
     meeting = tx.meetings.get(meeting_id)
     rule = tx.community.standing
-    if meeting is None or meeting.dropped_at:
+    if meeting is None or meeting.cancelled_at:
         return
     is_warning_due = meeting.starts_at - rule.warning <= tx.now < meeting.starts_at
     if not is_warning_due:
@@ -69,7 +69,7 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
     timer to run again when that one ends.
     """
     meeting = tx.meetings.get(meeting_id)
-    if meeting is None or meeting.dropped_at or tx.now < meeting.ends_at:
+    if meeting is None or meeting.cancelled_at or tx.now < meeting.ends_at:
         return
     next_meeting = tx.meetings.current_or_next()
     if next_meeting and next_meeting.starts_at <= tx.now:

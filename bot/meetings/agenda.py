@@ -65,7 +65,7 @@ def pin_items_to_sessions(tx: Transaction, meeting: Meeting, session_ids: Mappin
 def freeze_when_due(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
     """Closes an agenda, unless the meeting is cancelled or the deadline is no longer the timer's `due_at`."""
     meeting = tx.meetings.get(meeting_id)
-    if meeting and meeting.dropped_at is None and find_phases(tx, meeting)[Phase.FREEZE] == due_at:
+    if meeting and meeting.cancelled_at is None and find_phases(tx, meeting)[Phase.FREEZE] == due_at:
         freeze_agenda(tx, meeting.id)
 
 

@@ -208,7 +208,7 @@ class SessionStartReminder(Reminder):
         """Returns None once the session has begun, so that the message is skipped after an outage."""
         tx = ctx.tx
         session = tx.sessions.get(self.session_id)
-        if session is None or session.dropped_at:
+        if session is None or session.cancelled_at:
             return None
         has_moved = session.starts_at != ctx.deadline
         if has_moved or session.starts_at <= tx.now:

@@ -44,7 +44,7 @@ def find_unmoved_meeting(ctx: RenderContext, meeting_id: int) -> Meeting | None:
     meeting = read_meeting(ctx.tx, meeting_id)
     has_begun = meeting.starts_at <= ctx.tx.now
     has_moved = meeting.starts_at != ctx.deadline  # the start for which the reminder was planned
-    return None if meeting.dropped_at or has_begun or has_moved else meeting
+    return None if meeting.cancelled_at or has_begun or has_moved else meeting
 
 
 def explain_meeting_message(ctx: RenderContext, meeting_id: int) -> Text:

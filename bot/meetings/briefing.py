@@ -76,7 +76,7 @@ class BriefingMessage(Notification):
         meeting = read_meeting(ctx.tx, self.meeting_id)
         card = render_briefing(ctx.tx, meeting, ctx.l10n, ctx.due_at)
         status = describe_meeting_end(meeting, ctx.tx.now, ctx.l10n)
-        buttons = [] if meeting.dropped_at else card.buttons
+        buttons = [] if meeting.cancelled_at else card.buttons
         return mark_outdated(card, status, *buttons)
 
     def explain(self, ctx: RenderContext) -> Text:

@@ -172,7 +172,7 @@ def _list_entries(
 def _was_held(tx: Transaction, uid: str) -> bool:
     """Whether a session is not cancelled, and the chair or the secretariat has ended its meeting."""
     session = tx.sessions.find_by_uid(uid)
-    if session is None or session.dropped_at is not None:
+    if session is None or session.cancelled_at is not None:
         return False
     return read_meeting(tx, session.meeting_id).adjourned_at is not None
 

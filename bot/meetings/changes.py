@@ -212,7 +212,7 @@ def post_meeting_change(tx: Transaction, meeting_id: int) -> None:
     if not change:
         return
     # These are the values that the channels were last told.
-    old_facts = change.heard
+    old_facts = change.old_facts
     current_facts = collect_meeting_facts(tx, read_meeting(tx, meeting_id))
     if not find_outdated_facts(old_facts, current_facts):  # the changes have been undone
         return

@@ -17,7 +17,7 @@ from bot.ports.timers import TimerKind
 def plan_notice(tx: Transaction, meeting: Meeting) -> None:
     """Sets the timer of a meeting's notice. If the meeting moves after it, the secretaries get a message."""
     due_at = find_notice_time(meeting)
-    if due_at is None or meeting.dropped_at or meeting.starts_at <= tx.now:
+    if due_at is None or meeting.cancelled_at or meeting.starts_at <= tx.now:
         return
     if meeting.notice_sent_at is None:
         # Each time has its own key, because a timer that has fired cannot be set again.
@@ -37,7 +37,7 @@ def send_notice_if_due(tx: Transaction, meeting_id: int) -> None:
     if (
         due_at is None
         or meeting.notice_sent_at
-        or meeting.dropped_at
+        or meeting.cancelled_at
         or not due_at <= tx.now < meeting.starts_at
     ):
         return

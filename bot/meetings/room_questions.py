@@ -3,9 +3,8 @@
 From the preview, a secretary can first take attendance (the “roll-call”), and then gets the preview again.
 Nothing is stored before the vote opens, so buttons and forms carry the question as arguments.
 
-A `Profile` is a type of vote from the community file, and a “unit” is a voter: an organisation, or a person
-in a club. A `Gathering` compares the number of members present with the quorum, and its `missing` is how many
-more are needed.
+A `Gathering` compares the number of members present with the quorum, and its `missing` is how many more are
+needed.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -118,7 +117,7 @@ def _build_unsaved_draft(ctx: Context, question: RoomQuestion) -> Vote:
         opens_at=None,
         closes_at=ctx.now + question.profile.window,
         meeting_id=question.meeting.id,
-        chose_close=False,
+        is_deadline_chosen=False,
     )
 
 

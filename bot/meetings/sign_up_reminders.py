@@ -217,7 +217,7 @@ class AnswerEntered(Notification):
         tx = ctx.tx
         l10n = ctx.l10n
         meeting = read_meeting(tx, self.meeting_id)
-        if meeting.dropped_at or find_own_answer(tx, meeting, ctx.reader) != self.how:
+        if meeting.cancelled_at or find_own_answer(tx, meeting, ctx.reader) != self.how:
             return None
         answer = Attendance(self.how)
         if answer is Attendance.NO:
@@ -314,7 +314,7 @@ def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
     reader = ctx.reader
     l10n = ctx.l10n
     meeting = tx.meetings.get(meeting_id)
-    if meeting is None or meeting.dropped_at or reader.organisation_id is None:
+    if meeting is None or meeting.cancelled_at or reader.organisation_id is None:
         return None
     own_answer = find_own_answer(tx, meeting, reader)
     answers = render_answers(tx, reader, meeting, l10n)

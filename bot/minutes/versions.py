@@ -230,7 +230,7 @@ def draft_minutes_when_due(
 ) -> None:
     """Drafts the minutes, unless their deadline has moved, and asks the secretariat to check them."""
     meeting = tx.meetings.get(meeting_id)
-    if meeting is None or meeting.dropped_at is not None:
+    if meeting is None or meeting.cancelled_at is not None:
         return
     has_deadline_moved = find_phases(tx, meeting)[Phase.RECORD] != due_at
     if not has_deadline_moved and tx.minutes.get(meeting_id) is None:

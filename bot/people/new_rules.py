@@ -1,8 +1,8 @@
 """Applies a change of the meeting day, its deadlines or the voting rules, and notifies people of it.
 
 The change comes from the community file or from a secretary. To see what has changed, the rules are reduced
-to `Facts`, which map a name to a text that can be compared. A profile is a type of vote with its rules. The
-"usual" rules are the quorum and voting period that a secretary can set for the plenary's votes.
+to `Facts`, which map a name to a text that can be compared. The "usual" rules are the quorum and voting
+period that a secretary can set for the plenary's votes.
 """
 
 import json

@@ -43,7 +43,7 @@ def find_unreachable_reason(
             return None
         if address.connection == EMAIL_CONNECTION:
             return UnreachableReason.UNMAILED
-        return UnreachableReason.CUT  # their workspace is disconnected
+        return UnreachableReason.DISCONNECTED
     accounts = list_retained_accounts(tx, member.id)
     if stored_reason := next((account.unreachable for account in accounts if account.unreachable), None):
         return stored_reason

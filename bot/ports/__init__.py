@@ -85,8 +85,8 @@ class Store(Protocol):
     async def read_version(self) -> Hashable:
         """Returns a value that differs from all earlier ones once any process has committed a change."""
 
-    def listen(self, heard: Callable[[], None]) -> None:
-        """Calls `heard` in the running event loop whenever another process has added events to the record.
+    def listen(self, on_event: Callable[[], None]) -> None:
+        """Calls `on_event` in the running event loop whenever another process has added events to the record.
 
         It may also be called for this process's own events, and after a reconnect.
         """

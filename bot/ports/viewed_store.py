@@ -52,8 +52,8 @@ class ViewedStore:
     async def read_version(self) -> Hashable:
         return await self.store.read_version()
 
-    def listen(self, heard: Callable[[], None]) -> None:
-        self.store.listen(heard)
+    def listen(self, on_event: Callable[[], None]) -> None:
+        self.store.listen(on_event)
 
     async def healthy(self) -> bool:
         return await self.store.healthy()

@@ -1,8 +1,7 @@
 """Values that the store returns about votes, and the interface for encrypting secret ballots.
 
-A unit is anything that has one vote: an organisation, a seat or a person. The roll is the list of units that
-are entitled to take part in a vote. A ballot's rank says whether the unit's delegate or its alternate cast
-it. A sealed vote is one whose choices are stored encrypted.
+A ballot's rank says whether the unit's delegate or its alternate cast it. A sealed vote is one whose choices
+are stored encrypted.
 """
 
 from dataclasses import dataclass

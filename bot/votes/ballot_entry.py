@@ -1,8 +1,7 @@
 """Checks whether a club's secretary may enter a ballot for a member who is present at a meeting.
 
 So that secretaries cannot decide a vote alone, the entered ballots and their own must be fewer than half of
-the members present. A `Unit` is a voter, here a member of the club. `EntryLimit` calculates the limit from
-these fields:
+the members present. `EntryLimit` calculates the limit from these fields:
 
 - `present`: the voters who are marked as present now.
 - `headcount`: how many of them count for the limit. A member counts if they were present when the vote

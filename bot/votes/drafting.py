@@ -1,12 +1,10 @@
 """Creates the draft of a vote, and shows its preview.
 
-The mover is the member who proposes the vote. A `Profile` is a named set of voting rules from the community
-file, and a `Rule` is one vote's copy of them, with its question and options. A vote stays open for
-`profile.window` by default, and for `profile.shortest` at least.
+The mover is the member who proposes the vote. A vote stays open for `profile.window` by default, and for
+`profile.shortest` at least.
 
-A unit is an organisation, seat or person that has one vote, and a rerun is a vote that repeats an earlier
-one. An endorsement is a vote that approves one version of a group's output or mandate. `Action.ADMINISTER` is
-the secretariat's permission.
+A rerun is a vote that repeats an earlier one. An endorsement is a vote that approves one version of a group's
+output or mandate. `Action.ADMINISTER` is the secretariat's permission.
 
 A draft for a vote of the whole community (the plenary) can be added to its meeting's agenda, with the command
 `hand in`.
@@ -69,7 +67,7 @@ class DraftPlan:
     opens_at: datetime | None
     """The start of its meeting if the vote has to wait for that, otherwise None."""
     meeting_id: int | None
-    chose_close: bool
+    is_deadline_chosen: bool
     """Whether the deadline was typed or set for the meeting, instead of following from the profile."""
 
 
@@ -89,7 +87,7 @@ def plan_draft(
         closes_at,
         opens_at,
         meeting.id if meeting else None,
-        chose_close=chosen_deadline is not None,
+        is_deadline_chosen=chosen_deadline is not None,
     )
 
 
@@ -112,7 +110,7 @@ def create_draft(
         plan.closes_at,
         plan.opens_at,
         plan.meeting_id,
-        chose_close=plan.chose_close,
+        is_deadline_chosen=plan.is_deadline_chosen,
     )
     ctx.tx.vote_history.add_step(vote.id, StepKind.DRAFTED, ctx.member.id)
     if plan.meeting_id is not None:

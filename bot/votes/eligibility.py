@@ -1,7 +1,6 @@
 """Checks that the sender may cast a ballot, and explains why if they may not.
 
-A vote's roll is the list of its units: the organisations, seats or people that have one vote each. It is
-fixed when the vote opens. An organisation votes through its delegate or its alternate.
+An organisation votes through its delegate or its alternate.
 
 A rule's `body` says who votes: the whole community (`PLENARY`), a group's organisations (`GROUP`), their
 representatives as individuals (`PERSONS`), or the holders of a board's seats (`SEATS`). For the plenary,

@@ -1,7 +1,7 @@
 """Tells a group's members about its vote, if they see it neither in a channel nor in a request to vote.
 
 In a group's vote, an organisation usually votes through one person. The notice tells the other members who
-that is. A unit is a voter on the vote's roll (its list of voters), such as an organisation.
+that is.
 """
 
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,6 @@
 """Works out which votes and polls a member may start, and builds the forms for them.
 
-A `Profile` is a named set of voting rules from the community file. A `Rule` is one vote's copy of them, with
-its question and options. If the form names no profile, its other answers (options, secrecy) choose one.
+If the form names no `Profile`, its other answers (options, secrecy) choose one.
 
 `select_offered_profiles` leaves out the profiles for endorsements (votes that approve a group's output or
 mandate) if the community does not use those. A vote's mover is the member who proposed it.

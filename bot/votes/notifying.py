@@ -5,7 +5,7 @@ vote, or its mover (who proposed it) if it opened automatically. Officers are th
 such as chairs and secretaries.
 
 A consensus call is a vote without ballots, which is agreed unless somebody objects. An endorsement is a vote
-that approves a group's output or mandate. A unit is an organisation, seat or person that has one vote.
+that approves a group's output or mandate.
 """
 
 from collections.abc import Iterable

@@ -1,8 +1,7 @@
 """Asks people to vote: once when a vote opens, and then with reminders until they have voted.
 
-Each request is about one unit: the organisation, seat or person that has one vote. A unit is “silent” until
-its delegate or alternate has voted. After that, `render_expired` turns the request into a view of the ballot,
-and later of the result.
+Each request is about one `Unit`. A unit is “silent” until its delegate or alternate has voted. After that,
+`render_expired` turns the request into a view of the ballot, and later of the result.
 """
 
 from collections.abc import Collection, Iterator, Sequence

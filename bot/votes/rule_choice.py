@@ -1,8 +1,7 @@
 """Chooses the voting rules of a new vote from the request's values.
 
-A `Profile` is one of the community's named sets of voting rules. A request can name one. Otherwise Plenary
-chooses one by whether the vote has options and whether it must be secret. A `Rule` is made from a profile,
-and adds the question and options of one vote.
+A request can name a `Profile`. Otherwise Plenary chooses one by whether the vote has options and whether it
+must be secret. A `Rule` is made from a profile, and adds the question and options of one vote.
 """
 
 from collections.abc import Sequence

@@ -1,8 +1,6 @@
 """Works out who may vote in a vote that opens now.
 
-The roll is the list of a vote's units: the organisations, seats or people that have one vote each. It depends
-on the vote's `Profile`, a named set of voting rules from the community file. Previews show the roll, and
-opening the vote freezes it.
+The roll depends on the vote's `Profile`. Previews show the roll, and opening the vote freezes it.
 
 A profile's `body` says who votes: the whole community (`PLENARY`), a group's organisations (`GROUP`), their
 representatives as individuals (`PERSONS`), or the holders of a board's seats (`SEATS`). In a group, a unit

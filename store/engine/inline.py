@@ -92,7 +92,7 @@ class InlineStore:
         driver = cast("sqlite3.Connection", self._connection.connection.driver_connection)
         return self._transactions, driver.total_changes
 
-    def listen(self, heard: Callable[[], None]) -> None:
+    def listen(self, on_event: Callable[[], None]) -> None:
         """Does nothing, because no other process writes to this file."""
 
     async def healthy(self) -> bool:

@@ -1,7 +1,6 @@
 """The tables of votes, with their rolls, ballots and remarks, and of polls.
 
-A vote's roll is the list of its voters, which is frozen when it opens. Each voter is a unit: an organisation
-("o12"), a seat ("s3") or a person ("m7"). `rank` says whether a ballot is from the unit's delegate or its
+A column `unit` has the id of a `Unit`. `rank` says whether a ballot is from the unit's delegate or its
 alternate. The schema does not interpret a ballot's `choice`.
 """
 

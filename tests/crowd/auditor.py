@@ -245,7 +245,10 @@ def _read_invitations(auditor: _Auditor, event: Call | Session) -> Places:
 
 def _read_meeting(auditor: _Auditor, number: int) -> Places:
     meeting = auditor.read(lambda tx: tx.meetings.get(number))
-    yield "the store", _describe_time(meeting.starts_at, meeting.ends_at, cancelled=bool(meeting.dropped_at))
+    yield (
+        "the store",
+        _describe_time(meeting.starts_at, meeting.ends_at, cancelled=bool(meeting.cancelled_at)),
+    )
     yield "API", _read_item(auditor.ask_api(f"/meetings/{number}"))
     card = auditor.ask_chat("meeting", number)
     times = (_find(rf"^{label}: ({_MINUTE})", card) or "none" for label in ("Starts", "Ends"))
@@ -255,7 +258,10 @@ def _read_meeting(auditor: _Auditor, number: int) -> Places:
 def _read_session(auditor: _Auditor, number: int) -> Places:
     session = auditor.read(lambda tx: tx.sessions.get(number))
     meeting = session.meeting_id
-    yield "the store", _describe_time(session.starts_at, session.ends_at, cancelled=bool(session.dropped_at))
+    yield (
+        "the store",
+        _describe_time(session.starts_at, session.ends_at, cancelled=bool(session.cancelled_at)),
+    )
     yield "calendar", _read_event(auditor.fetch(f"/calendar/sessions/{number}.ics"))
     listed = {one["id"]: one for one in auditor.ask_api(f"/meetings/{meeting}")["sessions"]}
     yield "API", _read_item(listed[number]) if number in listed else {"cancelled": True}
@@ -432,7 +438,7 @@ def _read_attendance(auditor: _Auditor, number: int) -> Places:
     present = {"present": str(sum(one in ("in", "online") for one in presences))} if marks else {}
     coming = auditor.query("SELECT 1 FROM registrations WHERE meeting_id = ? AND attendance != 'no'", number)
     yield "the store", {"signed up": str(len(coming)), **present}
-    if meeting.dropped_at:
+    if meeting.cancelled_at:
         return
     for place, text, signed_up in (
         ("chat", auditor.ask_chat("meeting", number, "everything"), r"^\w+ signed up: (\d+)"),

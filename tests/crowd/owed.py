@@ -60,7 +60,7 @@ def list_owed(tx: Transaction, member_ids: set[int]) -> list[Owed]:
         for member in tx.people.list_by_ids(member_ids)
         if accepts_messages.get(member.id) and _wants_reminders(member, tx.now)
     }
-    meetings = [meeting for meeting in tx.meetings.all() if meeting.dropped_at is None]
+    meetings = [meeting for meeting in tx.meetings.all() if meeting.cancelled_at is None]
     owed: list[Owed] = []
     for meeting in meetings:
         if meeting.starts_at > tx.now:

@@ -428,7 +428,13 @@ def opens_a_late_vote(held: HeldMeeting) -> int:
         first = expect(tx.votes.get(1))
         closes_at = tx.now + timedelta(days=3)
         draft = tx.votes.add_draft(
-            first.group_id, first.mover_id, first.rule.for_new_draft(), closes_at, None, 1, chose_close=True
+            first.group_id,
+            first.mover_id,
+            first.rule.for_new_draft(),
+            closes_at,
+            None,
+            1,
+            is_deadline_chosen=True,
         )
         return open_vote(tx, draft, held.office.seals, first.mover_id).id
 

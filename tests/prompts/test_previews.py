@@ -49,9 +49,9 @@ def test_what_cannot_be_undone_asks_even_if_it_is_typed_in_full(signed_up: Offic
     typed = "meeting 1 drop The hall burnt down."
 
     assert "Cancel Rome?" in signed_up.says("clerk", typed)
-    assert now_is(signed_up).dropped_at is None
+    assert now_is(signed_up).cancelled_at is None
     assert "has been cancelled" in signed_up.confirms("clerk", typed)
-    assert now_is(signed_up).dropped_at
+    assert now_is(signed_up).cancelled_at
 
 
 def test_closing_the_agenda_by_typing_sends_nothing_at_once(coming: Coming) -> None:

@@ -4,10 +4,10 @@ The defaults are in `community-defaults.yaml`. For a club, which is a community 
 `club-defaults.yaml` replaces some sections. `tree` is always the file's raw YAML, which may still be invalid;
 `list_mappings` returns a section's well-formed entries by slug.
 
-A profile is the set of rules for one kind of vote, and its `body` says who votes: the plenary, a group, or
-the holders of seats. A seat's `body` is something else: the slug of the seat's group. A file's `profiles`
-replace all default profiles, while `more_profiles` adds or changes single ones. `prompts` are the reminder
-rules, whose `about` is the kind of reminder.
+A `Profile`'s `body` says who votes: the plenary, a group, or the holders of seats. A seat's `body` is
+something else: the slug of the seat's group. A file's `profiles` replace all default profiles, while
+`more_profiles` adds or changes single ones. `prompts` are the reminder rules, whose `about` is the kind of
+reminder.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping

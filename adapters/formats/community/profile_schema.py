@@ -1,9 +1,8 @@
 """The pydantic models for a vote profile in a community file, with the checks of its values.
 
-A profile is a named set of rules for one kind of vote: who votes (`body`), for how long (`window`), and with
-which quorum and majority. The fields are the file's keys, which docs/community-file.md explains. A field that
-is None gets its default in `build.py`. `list_faults` runs once the fields are valid, and yields the conflicts
-between them. A `Fault` has a description, a remedy, and the keys that lead to the wrong value.
+The fields are the file's keys, which docs/community-file.md explains. A field that is None gets its default
+in `build.py`. `list_faults` runs once the fields are valid, and yields the conflicts between them. A `Fault`
+has a description, a remedy, and the keys that lead to the wrong value.
 """
 
 from collections.abc import Iterator

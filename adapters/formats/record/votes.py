@@ -1,8 +1,7 @@
 """Collects the data of one vote for an export of the record (docs/record.md).
 
-It contains no more than the result sheet shows to every member. A unit is a voter with one vote, such as an
-organisation, and the roll lists the units that could vote. An entry's `canonical` is its JSON text, or None
-if the entry was erased.
+It contains no more than the result sheet shows to every member. An entry's `canonical` is its JSON text, or
+None if the entry was erased.
 """
 
 import json

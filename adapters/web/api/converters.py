@@ -143,7 +143,7 @@ def convert_meeting(reader: ApiReader, meeting: Meeting) -> schemas.Meeting:
     return schemas.Meeting(
         id=meeting.id,
         title=meeting.title,
-        cancelled=meeting.dropped_at is not None,
+        cancelled=meeting.cancelled_at is not None,
         starts_at=meeting.starts_at,
         ends_at=meeting.ends_at,
         zone=meeting.zone,

@@ -96,7 +96,7 @@ def _build_shared_content(tx: Transaction, number: int, l10n: Localizer, url: st
         # The number of characters at which the template cuts each text.
         "room": _calculate_max_length(lengths, PAGE_TEXT_BUDGET, MIN_CUT_LENGTH),
         "attached": _describe_attached_updates(tx, briefing, PAGE_TEXT_BUDGET - sum(lengths), l10n),
-        "is_cancelled": meeting.dropped_at is not None,
+        "is_cancelled": meeting.cancelled_at is not None,
         # A meeting is ahead until it ends, and coming until it starts.
         "is_ahead": meeting.is_ahead(tx.now),
         "is_coming": tx.now < meeting.starts_at,

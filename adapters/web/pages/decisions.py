@@ -235,7 +235,7 @@ def _list_periods(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
     """
     next_meeting = tx.meetings.current_or_next()
     listed_meetings = [
-        m for m in tx.meetings.all() if not m.dropped_at and (m.starts_at <= tx.now or m == next_meeting)
+        m for m in tx.meetings.all() if not m.cancelled_at and (m.starts_at <= tx.now or m == next_meeting)
     ]
     first_year = min((m.starts_at.year for m in listed_meetings), default=tx.now.year)
     years = reversed(range(first_year, tx.now.year + 1))

@@ -7,8 +7,8 @@ them. `render_or_default` returns its second argument if building a section fail
 The “hall” is the state of a running meeting: its current item and votes. It is None at other times. While a
 meeting runs, the chair and the secretariat get the chair's desk instead of this page.
 
-A meeting is “coming” until it starts, and “ahead” until it ends. A cancelled one (`dropped_at`) is neither. A
-panel is the dict that describes an open vote. Papers are the links and files of an agenda item.
+A meeting is “coming” until it starts, and “ahead” until it ends. A cancelled one is neither. A panel is the
+dict that describes an open vote. Papers are the links and files of an agenda item.
 """
 
 from collections import Counter
@@ -126,7 +126,7 @@ def build_page(
     editor = None
     if page["is_edited"]:
         editor = render_or_default(lambda: build_editor(tx, meeting, visit, unsaved), None)
-    is_cancelled = meeting.dropped_at is not None
+    is_cancelled = meeting.cancelled_at is not None
     return page | {
         # The first three keys replace values from `build_live_parts`. "is_whole" is false in a live update,
         # and "room" has the texts about who is present.
@@ -154,7 +154,7 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
         return None
     shared_content = build_once(tx, _describe_meeting, meeting, visit.anonymous)
     member = visit.member
-    is_cancelled = meeting.dropped_at is not None
+    is_cancelled = meeting.cancelled_at is not None
     is_over = not meeting.is_ahead(tx.now)
     is_next = shared_content["is_next"]
 
@@ -208,7 +208,7 @@ def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Conten
     """Builds the part of the page that has nothing about the individual reader."""
     l10n = visit.l10n
     is_confirmed = visit.is_confirmed
-    is_cancelled = meeting.dropped_at is not None
+    is_cancelled = meeting.cancelled_at is not None
     is_coming = meeting.starts_at > tx.now and not is_cancelled
     papers_due_at = find_phases(tx, meeting)[Phase.PAPERS]
     days = format_day_range(meeting.starts_at, meeting.ends_at, visit.zone, l10n.language, has_year=True)

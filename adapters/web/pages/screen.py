@@ -85,7 +85,7 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         panel = open_vote = counted_vote = None
     path = f"/votes/{panel['number']}" if panel else f"/meetings/{meeting.id}"
     url = visit.url + path
-    is_coming = meeting.starts_at > tx.now and meeting.dropped_at is None
+    is_coming = meeting.starts_at > tx.now and meeting.cancelled_at is None
     # The group's report if the item is about one, and otherwise the item's background.
     topic = build_topic(tx, meeting, item, visit) if item else None
     # An open vote takes the place of the latest result.
@@ -112,7 +112,7 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         ),
         "result": result or (_build_decision(decision, visit) if decision else None),
         "earlier": [_build_result(tx, other, visit) for other in other_results[:MAX_EARLIER_RESULTS]],
-        "has_ended": hall is None and meeting.dropped_at is None and not is_coming,
+        "has_ended": hall is None and meeting.cancelled_at is None and not is_coming,
         "address": url.partition("://")[2],  # without "https://"
         "code": render_qr_code(url),
     }

@@ -1,7 +1,7 @@
 """Builds the panel, the content with which pages show an open vote: question, ballot, turnout and rules.
 
-A unit is an entry on a vote's list of voters, usually an organisation. A member votes for a unit with a rank,
-such as delegate or alternate; `voting_as` is that pair. A consensus call has no ballots, only objections.
+A member votes for a unit with a rank, such as delegate or alternate; `voting_as` is that pair. A consensus
+call has no ballots, only objections.
 """
 
 from collections.abc import Iterable, Sequence

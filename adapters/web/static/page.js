@@ -118,11 +118,11 @@ const { events } = document.body.dataset;
 const address = new URL(events ?? "", location);
 const live = all(".live");
 const show = (id, on) => all(id).forEach((part) => (part.hidden = !on));
-const late = () => Date.now() - heard > 25000;
+const late = () => Date.now() - lastEventAt > 25000;
 const counts = {};
 const waiting = {};
 const painted = new WeakMap();
-let source, shown, heard = Date.now();
+let source, shown, lastEventAt = Date.now();
 
 // A part waits while its reader is busy in it. `shown` names the parts that the page would have now.
 const renewParts = () => {
@@ -156,7 +156,7 @@ const follow = () => {
   });
   // Each update ends with an empty message.
   source.onmessage = () => {
-    heard = Date.now();
+    lastEventAt = Date.now();
     if (shown) renewParts();
     renewCounts();
   };

@@ -1,8 +1,7 @@
 """Counts the choices in a vote of any kind, and determines its result.
 
 The figures of a vote are its numbers: a `Tally` for a yes-or-no motion, and a `Contest` for a vote between
-options. A unit is what has one vote, such as an organisation or a person. The `Rule` has the vote's options,
-units, quorum and counting method.
+options. The `Rule` has the vote's options, units, quorum and counting method.
 
 The counting method returns a `Count`, in which options are called candidates. It has the `winners`, the
 `totals` of each of its `stages`, and the `ties`. A tie is `settled` by an earlier stage, by a random draw

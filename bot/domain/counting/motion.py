@@ -1,7 +1,7 @@
 """Counts a motion (a yes-or-no vote), and applies its quorum, its threshold and the rule for ties.
 
-The numbers count units. A unit is what has one vote, such as an organisation or a person. The `Threshold`
-says which `share` of a `base` must vote yes, such as 2/3 of those present, and may add further conditions.
+The numbers count units. The `Threshold` says which `share` of a `base` must vote yes, such as 2/3 of those
+present, and may add further conditions.
 """
 
 from collections import Counter

@@ -1,8 +1,7 @@
 """The rules for candidates in an election: who may stand, their status, and who is next in line.
 
 A nominee must accept, and may need seconders (`election.rules.seconders` says how many). Seconders are
-counted by voting unit, which is an organisation together with those below it. `units` maps each
-organisation's id to the id of its unit.
+counted by `Unit`. `units` maps each organisation's id to the id of its unit.
 
 A `Candidate`, defined further down, has a `key` once they are on the ballot, a `place` once the vote has
 ranked them, and a `seat` once they have won one or been offered one. A runner-up has a place but no seat, and

@@ -4,8 +4,8 @@ A `SeatEntry` is a seat as the community file defines it, and a `Seat` is its cu
 the end of the holder's term. Equal seats are those that one election can fill together. A constituency limits
 which organisations may supply a seat's candidates.
 
-The cap limits how many seats of a body (the group that has the seats) one voting unit may hold. A voting unit
-is an organisation together with those below it. Candidates are identified by their option keys in the vote.
+The cap limits how many seats of a body (the group that has the seats) one voting unit may hold. Candidates
+are identified by their option keys in the vote.
 """
 
 from collections import Counter

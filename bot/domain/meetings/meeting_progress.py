@@ -2,8 +2,8 @@
 
 The progress is not stored. It follows from the time at which each agenda item began, its `begun_at`.
 
-A meeting's `dropped_at` is set if it was cancelled, and its `adjourned_at` if the chair or the secretariat
-has ended it. An item `is_pending` if it is proposed, but not accepted yet.
+A meeting's `adjourned_at` is set if the chair or the secretariat has ended it. An item `is_pending` if it is
+proposed, but not accepted yet.
 """
 
 from collections.abc import Sequence
@@ -43,7 +43,7 @@ def is_under_way(meeting: Meeting, now: datetime) -> bool:
     It runs from the start of check-in until somebody ends it, or at most until `MAX_OVERRUN` after its
     planned end.
     """
-    is_held = meeting.dropped_at is None and meeting.adjourned_at is None
+    is_held = meeting.cancelled_at is None and meeting.adjourned_at is None
     return is_held and meeting.starts_at - CHECK_IN_WINDOW <= now < meeting.ends_at + MAX_OVERRUN
 
 

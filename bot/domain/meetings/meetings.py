@@ -40,8 +40,7 @@ class Meeting:
     zone: str
     link: str = ""
     """The URL for taking part online. Only members see it."""
-    dropped_at: datetime | None = None
-    """When it was cancelled."""
+    cancelled_at: datetime | None = None
     names: Names = ()
     """The calendar rule's name in each language.
 
@@ -71,11 +70,11 @@ class Meeting:
 
     def is_ahead(self, now: datetime) -> bool:
         """Whether it is not over yet, and not cancelled."""
-        return self.dropped_at is None and self.ends_at > now
+        return self.cancelled_at is None and self.ends_at > now
 
     def has_begun(self, now: datetime) -> bool:
         """Whether it is under way or over, and not cancelled."""
-        return self.dropped_at is None and self.starts_at <= now
+        return self.cancelled_at is None and self.starts_at <= now
 
     def move_to(self, starts_at: datetime) -> Meeting:
         """Returns the meeting with a new start."""
@@ -113,7 +112,7 @@ class AnnouncedChange:
 
     id: int
     meeting_id: int
-    heard: Mapping[str, str]
+    old_facts: Mapping[str, str]
     """The values that the channels showed before the change.
 
     It has the old value of each changed fact, such as the start or the location, by the fact's name.

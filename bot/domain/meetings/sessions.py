@@ -126,8 +126,7 @@ class Session:
     uid: str
     revision: int
     changed_at: datetime
-    dropped_at: datetime | None = None
-    """When it was cancelled."""
+    cancelled_at: datetime | None = None
 
     @property
     def starts_at(self) -> datetime:

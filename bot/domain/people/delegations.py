@@ -1,8 +1,5 @@
 """Works out who may vote for an organisation or a seat (RULES §2, §4).
 
-A unit is anything that has one vote. Its key is a letter and an id: "o12" for an organisation, "s3" for a
-seat, and "m7" for a member who votes for themselves.
-
 An organisation votes through its delegate, and a seat through its holder. Either may have an alternate, whose
 ballot is a reserve: it counts if the delegate casts none. An organisation appoints its delegate and alternate
 for the plenary, and may appoint others for a single group. The organisations “below” it are those that have

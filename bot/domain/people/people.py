@@ -108,7 +108,7 @@ class UnreachableReason(StrEnum):
     """Emails to them bounce."""
     REFUSED = "refused"
     """The chat platform rejects messages to them."""
-    CUT = "cut"
+    DISCONNECTED = "cut"
     """The connection to their workspace is broken, so it currently accepts no messages from Plenary."""
     UNMAILED = "unmailed"
     """They get messages by email, and the email server currently accepts none."""

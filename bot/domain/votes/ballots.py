@@ -1,8 +1,8 @@
 """Decides what happens to an incoming ballot, and which of a unit's ballots counts.
 
-A unit has one vote: it is an organisation, a seat or a person. Both its delegate and its alternate can cast a
-ballot, and the delegate's counts. Chat platforms can deliver a button press twice or out of order, so a
-ballot is compared with the earlier ones of the same account before it replaces them.
+Both the delegate and the alternate of a `Unit` can cast a ballot, and the delegate's counts. Chat platforms
+can deliver a button press twice or out of order, so a ballot is compared with the earlier ones of the same
+account before it replaces them.
 
 A ballot has three times. `cast_at` is its arrival. `clicked_at` is when the button was pressed, by the
 platform's clock, and is None for typed ballots and forms. `pressed_at` is the click time, but never later

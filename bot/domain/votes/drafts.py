@@ -1,8 +1,6 @@
 """Rules for the draft of a vote: its limits, which profile fits it, and when it will close.
 
-A `Profile` is a named set of voting rules from the community file, and its `window` is how long a vote is
-open by default. A `Rule` is one vote's copy of them, with its question and options. The mover is the member
-who proposes the vote.
+The mover is the member who proposes the vote.
 """
 
 import re
@@ -59,8 +57,8 @@ def choose_profile(profiles: Iterable[Profile], *, has_options: bool, wants_secr
 
 def has_chosen_deadline(vote: Vote, profile: Profile) -> bool:
     """Whether the mover chose the deadline, instead of leaving it to the profile."""
-    if vote.chose_close is not None:
-        return vote.chose_close
+    if vote.is_deadline_chosen is not None:
+        return vote.is_deadline_chosen
     # Drafts of release 0.1.0 did not store this, so compare their voting period with the profile's.
     window = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
     # The tolerance is needed because 0.1.0 moved `drafted_at` by a microsecond for each name that it removed

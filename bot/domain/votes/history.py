@@ -2,7 +2,7 @@
 
 After a vote closes, its result may still need a tie to be broken, by the chair or by a random draw (a “lot”).
 If its rule requires it, the result can then be challenged for a while, and is certified, which makes it final
-(RULES §4). A unit is a voter: an organisation, a seat or a person.
+(RULES §4).
 """
 
 from collections.abc import Container, Iterable, Mapping, Sequence

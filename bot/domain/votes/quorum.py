@@ -1,7 +1,5 @@
 """Calculates quorums: how many units must take part in a vote, and how many are missing.
 
-A unit has one vote: it is an organisation, a seat or a person. A vote's roll is the list of its units.
-
 A `Quorum` requires a `share` of the eligible units, or else a fixed `number`. Its `of` says which units
 count: those with any ballot (`CAST` and `NUMBER`), those that voted yes or no (`DECIDED`), or those at the
 meeting (`PRESENT`).

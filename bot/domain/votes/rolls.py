@@ -1,7 +1,6 @@
 """Builds the roll of a vote: the list of the units that may vote in it (RULES §4).
 
-A unit has one vote. Here it is a person, or an organisation together with all organisations below it. Each
-roll is sorted by name.
+Here a `Unit` is a person or an organisation. Each roll is sorted by name.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping

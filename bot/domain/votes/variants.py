@@ -1,7 +1,7 @@
 """Finds the variants of a vote profile, so that the vote form does not have to list them.
 
-A profile is a named set of voting rules. Its variants differ from it only in what the form asks anyway:
-whether the vote is secret, and whether it has options.
+The variants of a `Profile` differ from it only in what the form asks anyway: whether the vote is secret, and
+whether it has options.
 """
 
 from collections.abc import Sequence

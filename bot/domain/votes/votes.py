@@ -1,8 +1,7 @@
 """Votes, their states and results, the units that vote in them, and ballots (RULES §4).
 
-A unit has one vote: it is an organisation, a seat or a person. A vote's roll is the list of its units. A
-unit's delegate and alternate can each cast a ballot, and its `Rank` says which of them did. The record is the
-verifiable log in which ballots are entered.
+A unit's delegate and alternate can each cast a ballot, and its `Rank` says which of them did. The record is
+the verifiable log in which ballots are entered.
 """
 
 from collections.abc import Collection
@@ -63,9 +62,14 @@ class Result(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Unit:
-    """A voter on a roll. `id` never changes: "o12" is an organisation, "s3" a seat and "m7" a person."""
+    """Whatever has one vote: an organisation, a seat or a person.
+
+    An organisation forms one unit with all those below it, and the topmost one's delegate votes for them. A
+    vote's *roll* is the list of its units, which is fixed when the vote opens.
+    """
 
     id: str
+    """It never changes: "o12" is an organisation, "s3" a seat and "m7" a person."""
     name: str
 
 
@@ -101,7 +105,7 @@ class Vote:
 
     Empty for votes that opened before there were stamps.
     """
-    chose_close: bool | None = None
+    is_deadline_chosen: bool | None = None
     """Whether the mover chose the deadline. None for drafts of release 0.1.0, which did not store this."""
     item_id: int | None = None
     """The agenda item during which it opened. None if the vote has an agenda item of its own."""

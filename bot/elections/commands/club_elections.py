@@ -1,8 +1,7 @@
 """Commands with which a club elects somebody to an office, now or at a meeting.
 
-A club is a community whose members are people, not organisations (`is_club`). Its offices, such as
-Treasurer, need not be in the community file: `elect` creates their seats. Other communities use
-`call-election`. A profile is a set of voting rules from that file.
+A club is a community whose members are people, not organisations (`is_club`). Its offices, such as Treasurer,
+need not be in the community file: `elect` creates their seats. Other communities use `call-election`.
 """
 
 from collections.abc import Mapping, Sequence

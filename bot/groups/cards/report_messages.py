@@ -2,8 +2,7 @@
 
 A group sends one report for each meeting, which is stored as an `Update`. It is due some time before the
 meeting, but late reports are accepted until the meeting starts. The reminder's `ctx.deadline` is therefore
-the start of the meeting, and `find_report_deadline` returns the earlier due date. A meeting with `dropped_at`
-is cancelled.
+the start of the meeting, and `find_report_deadline` returns the earlier due date.
 
 A sent message expires once `render` returns None, and then shows `render_expired`. `mark_outdated` adds a
 line to a card that says what has happened since, and replaces its buttons. A person's acting roles are those
@@ -129,7 +128,7 @@ class ReportReminder(GroupLeadReminder):
             _format_due_title(ctx, group, meeting),
             _describe_report_progress(tx, group, meeting, ctx.sent_at, l10n),
         )
-        if meeting.dropped_at:
+        if meeting.cancelled_at:
             return mark_outdated(
                 card, l10n.say("{meeting} has been cancelled, so no report is needed.", meeting=meeting)
             )
@@ -279,7 +278,7 @@ def _find_reminder_meeting(ctx: RenderContext) -> Meeting | None:
         for meeting in ctx.tx.meetings.all()
         if meeting.starts_at == ctx.deadline or meeting.id in moved_ids
     )
-    return min(candidates, key=lambda meeting: meeting.dropped_at is not None, default=None)
+    return min(candidates, key=lambda meeting: meeting.cancelled_at is not None, default=None)
 
 
 class TroubleReported(Notification):

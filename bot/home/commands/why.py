@@ -6,8 +6,7 @@
 
 In a chat, the reply is kept short enough for a phone (`ctx.is_brief`), and *Details* shows all of it.
 
-A unit is an entry on a vote's voter list: an organisation, a seat or a person. In a `personal` vote, people
-vote for themselves.
+In a `personal` vote, people vote for themselves.
 
 A prompt is a private message's row in the outbox, and its `kind` is the name of its notification class. A
 `PromptRule` from the community file says when one kind of reminder is sent: `before` its deadline, or `at`

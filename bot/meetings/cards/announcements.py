@@ -191,7 +191,7 @@ def _choose_check_in_labels(
 
 def _find_session_position(tx: Transaction, session: Session) -> int:
     """Returns the session's number. A cancelled session gets the number that it would have had."""
-    if session.dropped_at is None:
+    if session.cancelled_at is None:
         return find_session_number(tx, session)
     return 1 + sum(
         other.starts_at < session.starts_at for other in tx.sessions.of_meeting(session.meeting_id)

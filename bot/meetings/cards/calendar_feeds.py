@@ -77,7 +77,7 @@ def list_session_events(
     def build_event(session: Session) -> Event:
         number = numbers.get(session.id)  # a cancelled session has none
         name = sessions.format_session_name(tx, session, number, l10n) if number else session.sitting.title
-        if not name and session.dropped_at and not meeting.dropped_at:  # the meeting itself takes place
+        if not name and session.cancelled_at and not meeting.cancelled_at:  # the meeting itself takes place
             name = l10n.words("Session")
         return Event(
             uid=session.uid,
@@ -89,7 +89,7 @@ def list_session_events(
             place=", ".join(list_places(meeting, sites, session)) or join_url,
             description=l10n.words("Join online: {link}", link=join_url) if join_url else "",
             url=f"{url}/meetings/{meeting.id}",
-            cancelled=session.dropped_at is not None,
+            cancelled=session.cancelled_at is not None,
         )
 
     return [build_event(session) for session in tx.sessions.of_meeting(meeting.id, with_cancelled=True)]

@@ -43,7 +43,7 @@ def render_meeting_change(
     tx: Transaction, meeting: Meeting, old_facts: Facts, reader: Member | None, l10n: Localizer
 ) -> Card | None:
     """Renders what differs from `old_facts`, or returns None if nothing does. A channel has no `reader`."""
-    if meeting.dropped_at:
+    if meeting.cancelled_at:
         is_news = Fact.CANCELLED in old_facts
         return _render_cancellation(tx, meeting, old_facts, reader, l10n) if is_news else None
     changed = find_outdated_facts(old_facts, collect_meeting_facts(tx, meeting))
@@ -108,12 +108,12 @@ def render_invited_change(
 
 
 def render_channel_change(tx: Transaction, change_id: int, l10n: Localizer) -> Card | None:
-    """Renders a stored change for a channel. Its `heard` has the values that the channel showed before."""
+    """Renders a stored change for a channel."""
     change = tx.meeting_changes.get(change_id)
     if change is None:
         return None
     meeting = read_meeting(tx, change.meeting_id)
-    card = render_meeting_change(tx, meeting, old_facts=change.heard, reader=None, l10n=l10n)
+    card = render_meeting_change(tx, meeting, old_facts=change.old_facts, reader=None, l10n=l10n)
     return card or render_current_times(meeting, l10n)
 
 
@@ -141,11 +141,11 @@ def _render_cancellation(
 
 def _find_next_meeting(tx: Transaction, cancelled: Meeting) -> Meeting | None:
     """Returns the meeting that was next at the time of the cancellation, to keep the message stable."""
-    cancelled_at = expect(cancelled.dropped_at)
+    cancelled_at = expect(cancelled.cancelled_at)
     later_meetings = (
         meeting
         for meeting in tx.meetings.all()
-        if meeting.dropped_at is None and meeting.ends_at > cancelled_at
+        if meeting.cancelled_at is None and meeting.ends_at > cancelled_at
     )
     return min(later_meetings, key=lambda meeting: meeting.starts_at, default=None)
 
@@ -234,7 +234,7 @@ def _describe_sessions(
                 "New session: {name}, starting on {at}.", name=Strong(name), at=session.starts_at
             )
             yield l10n.words("A session has been added to the meeting"), added
-        elif old_value and session.dropped_at:
+        elif old_value and session.cancelled_at:
             name = format_session_with_meeting(tx, session, l10n)
             cancelled = describe_cancelled_session(name, old_start, l10n)
             yield l10n.words("A session has been cancelled"), cancelled
@@ -242,7 +242,7 @@ def _describe_sessions(
             name = format_session_with_meeting(tx, session, l10n)
             moved = describe_completed_move(name, old_start, session.starts_at, l10n)
             yield l10n.words("A session has been rescheduled"), moved
-        if Fact.SESSION_SITES.of(session.id) in changed and not session.dropped_at:
+        if Fact.SESSION_SITES.of(session.id) in changed and not session.cancelled_at:
             yield from _describe_session_sites(tx, session, l10n)
 
 

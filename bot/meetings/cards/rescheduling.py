@@ -45,7 +45,7 @@ def format_session_with_meeting(tx: Transaction, session: Session, l10n: Localiz
     A cancelled session has no number, so without a title it gets only the meeting's name.
     """
     name = session.sitting.title
-    if not name and not session.dropped_at:
+    if not name and not session.cancelled_at:
         name = format_session_name(tx, session, find_session_number(tx, session), l10n)
     title = l10n.title(read_meeting(tx, session.meeting_id))
     return title if name in ("", title) else f"{title}, {name}"

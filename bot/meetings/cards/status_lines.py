@@ -1,7 +1,6 @@
 """Builds the line that tells the reader of an old reminder what has become of its meeting or session.
 
-`dropped_at` is when either was cancelled. A meeting `is_ahead` until it is over or cancelled, so also while
-it runs.
+A meeting `is_ahead` until it is over or cancelled, so also while it runs.
 """
 
 from datetime import datetime
@@ -27,7 +26,7 @@ def describe_meeting_status(
 
 def describe_meeting_end(meeting: Meeting, now: datetime, l10n: Localizer) -> Spans:
     """Says that a meeting is cancelled or over. Otherwise it is empty."""
-    if meeting.dropped_at:
+    if meeting.cancelled_at:
         return l10n.say("This meeting has been cancelled.")
     return () if meeting.is_ahead(now) else l10n.say("This meeting has ended.")
 
@@ -39,9 +38,9 @@ def describe_session_status(
 
     A community that does not use sessions reads “meeting” instead.
     """
-    if meeting.dropped_at:
+    if meeting.cancelled_at:
         return describe_meeting_end(meeting, tx.now, l10n)
-    if session.dropped_at:
+    if session.cancelled_at:
         return l10n.say("This session has been cancelled.")
     if not uses_sessions(tx):
         moved = l10n.say("This meeting has been rescheduled.") if has_moved else ()

@@ -152,7 +152,7 @@ def add_sitting(ctx: Context, old_meeting: Meeting, sitting: Sitting) -> Reply:
 def _find_session(ctx: Context) -> tuple[Meeting, Session]:
     session = ctx.tx.sessions.get(ctx.number("session"))
     meeting = read_meeting(ctx.tx, session.meeting_id) if session else None
-    if session is None or meeting is None or session.dropped_at or not meeting.is_ahead(ctx.now):
+    if session is None or meeting is None or session.cancelled_at or not meeting.is_ahead(ctx.now):
         raise Refusal("This session has ended or been cancelled.").offer("Meetings", "meetings")
     return meeting, session
 

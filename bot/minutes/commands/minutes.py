@@ -206,6 +206,6 @@ def require_minuted_meeting(ctx: Context) -> Meeting:
     It refuses an unknown one, or a cancelled one, which has no minutes.
     """
     meeting = ctx.tx.meetings.get(ctx.number("meeting"))
-    if meeting is None or meeting.dropped_at:
+    if meeting is None or meeting.cancelled_at:
         raise Refusal("Meeting {word} was not found.", word=ctx.text("meeting")).offer("Meetings", "meetings")
     return meeting

@@ -228,7 +228,7 @@ def _open_call(ctx: Context, draft: Minutes) -> Minutes:
         closes_at=ctx.now + profile.window,
         opens_at=None,
         meeting_id=draft.meeting_id,
-        chose_close=False,  # the deadline is the usual one, not the sender's choice
+        is_deadline_chosen=False,
     )
     ctx.tx.vote_history.add_step(call.id, StepKind.DRAFTED, ctx.member.id)
     ctx.tx.minutes.add_consensus_call(draft.meeting_id, call.id)

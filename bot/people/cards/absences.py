@@ -1,7 +1,6 @@
 """Cards and notifications about a member who is away, and about who votes in their place.
 
-A unit is an organisation or a seat that has one vote. Its id is a string, such as "o5" for organisation 5 or
-"s2" for seat 2. While its delegate or holder is away, their alternate votes.
+While the delegate or holder of a `Unit` is away, their alternate votes.
 """
 
 from dataclasses import dataclass

@@ -1,8 +1,7 @@
 """Describes a community's meeting day, reminders and usual voting rules in the reader's language.
 
-A profile is a type of vote with its rules, such as the quorum and the voting period (`window`). The usual
-rules are those of the plenary's first profile. The community's `calendar` has the recurrence `rule` of its
-meetings, their `first` day and their start time (`at`). A rhythm is a named interval, such as weekly.
+The usual rules are those of the plenary's first profile. The community's `calendar` has the recurrence `rule`
+of its meetings, their `first` day and their start time (`at`). A rhythm is a named interval, such as weekly.
 """
 
 from collections.abc import Sequence

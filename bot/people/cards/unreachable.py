@@ -19,14 +19,14 @@ REASON_TEXTS: Mapping[UnreachableReason, str] = {
     UnreachableReason.BLOCKED: gettext_noop("{person} has removed or blocked the app."),
     UnreachableReason.BOUNCED: gettext_noop("Emails to {person} are bouncing."),
     UnreachableReason.REFUSED: gettext_noop("The chat platform is rejecting messages to {person}."),
-    UnreachableReason.CUT: gettext_noop("{person}’s workspace is disconnected."),
+    UnreachableReason.DISCONNECTED: gettext_noop("{person}’s workspace is disconnected."),
     UnreachableReason.UNMAILED: gettext_noop("{person} cannot be reached because emails are not being sent."),
     UnreachableReason.STOPPED: gettext_noop("{person} has unsubscribed from all emails."),
     UnreachableReason.INVITED: gettext_noop("{person} has been invited but has not joined yet."),
     UnreachableReason.NEW: gettext_noop("{person} has not joined yet."),
     UnreachableReason.ADDRESSLESS: gettext_noop("{person} has no account or email address."),
 }
-CONNECTION_REASONS = (UnreachableReason.CUT, UnreachableReason.UNMAILED)
+CONNECTION_REASONS = (UnreachableReason.DISCONNECTED, UnreachableReason.UNMAILED)
 """With these reasons, messages stay in the outbox and are sent once the connection works."""
 NOT_JOINED_REASONS = (UnreachableReason.INVITED, UnreachableReason.NEW)
 """Nothing is wrong with these people. There may be many of them, so they share one line."""

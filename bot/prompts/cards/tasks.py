@@ -130,7 +130,7 @@ def _list_meetings(tx: Transaction) -> list[Meeting]:
         tx.meetings.current_or_last(),
         *tx.meetings.upcoming(),
     )
-    not_cancelled = {meeting.id: meeting for meeting in meetings if meeting and not meeting.dropped_at}
+    not_cancelled = {meeting.id: meeting for meeting in meetings if meeting and not meeting.cancelled_at}
     return list(not_cancelled.values())
 
 

@@ -67,6 +67,5 @@ def _is_still_needed(tx: Transaction, key: str) -> bool:
             calls = (first_call, *tx.calls.list_remaining_in_series(first_call.id))
             return any(call.is_ahead(tx.now) for call in calls)
         case Key.AGENDA | "briefing" if meeting := tx.meetings.get(int(number)):
-            # `dropped_at` is set if the meeting is cancelled.
-            return meeting.dropped_at is None and tx.now < meeting.starts_at
+            return meeting.cancelled_at is None and tx.now < meeting.starts_at
     return False

@@ -1,8 +1,8 @@
 """Builds the forms in which a member fills in one ballot or several.
 
-A member votes for a unit (an organisation, a seat or a person), with the rank of delegate or alternate. A
-choice is a short text of option keys, such as "yes", "a=c" (both) or "c>a=b" (a ranking). Each form carries
-the stamps of its votes: random codes that keep it from being used for another vote with the same number.
+A member votes for a `Unit`, with the rank of delegate or alternate. A choice is a short text of option keys,
+such as "yes", "a=c" (both) or "c>a=b" (a ranking). Each form carries the stamps of its votes: random codes
+that keep it from being used for another vote with the same number.
 
 A motion is a vote with the options yes, no and abstain. `kind.ballot_form` is not a form on the screen: it
 says whether a voter chooses one option (`ONE`), any number (`ANY`), or ranks them (`ORDER`).

@@ -1,7 +1,7 @@
 """Builds the forms that start a vote or a poll.
 
-A vote decides something, under one of the community's profiles (named sets of voting rules). A poll is
-informal, and has no draft. In all functions, `values` has the initial values of the inputs by name.
+A vote decides something, under one of the community's profiles. A poll is informal, and has no draft. In all
+functions, `values` has the initial values of the inputs by name.
 """
 
 from collections.abc import Mapping, Sequence

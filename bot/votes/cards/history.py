@@ -2,7 +2,7 @@
 
 The history is a list of steps, such as "opened" or "challenged". After the close, a result may still need a
 tie to be broken, can be challenged, and is then certified (made final). A vote is suspended if it was open in
-a backup that has been restored. A unit is one voter: an organisation, a seat or a person.
+a backup that has been restored.
 
 A random draw combines two numbers: a secret one that is set when the vote opens (`draw.committed`), and one
 that the chair enters after the close. `vote.code` is the verification code, a short hash of the vote's rule.

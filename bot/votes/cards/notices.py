@@ -1,7 +1,7 @@
 """Private messages that tell voters and authors what has happened in a vote.
 
-A unit is one voter, usually an organisation. Its delegate and its alternate can both vote for it, but the
-alternate's ballot only counts if the delegate casts none. A vote's mover is the member who proposed it.
+The delegate and the alternate can both vote for a `Unit`, but the alternate's ballot only counts if the
+delegate casts none. A vote's mover is the member who proposed it.
 
 A consensus call is a vote without ballots, which is agreed unless somebody objects. When `render` returns
 None, a message that was already sent shows the card from `render_expired`. For an `ExpiringVoteNotice`, that

@@ -3,7 +3,7 @@
 A vote's openers are those who may open a vote of its kind, and its judges decide on challenges to its result.
 `bot.votes.officers` lists them. Most messages check the reader's role again when they are rendered.
 
-A vote's mover is the member who proposed it. A unit is one voter: an organisation, a seat or a person.
+A vote's mover is the member who proposed it.
 
 Some messages also go to people who are only informed. For them, `self.is_asked` is false. Once `render`
 returns None, an `ExpiringVoteNotice` that was already sent shows the vote's current state. `ToDo.LISTED` puts

@@ -1,8 +1,8 @@
 """Renders what a voter sees about their own ballot: whether it is cast, and for which choice.
 
-A member votes for a unit (an organisation, a seat or a person), with the rank of delegate or alternate. The
-unit has one ballot per rank, and the alternate's only counts if there is no delegate's. A unit can recuse
-itself because of a conflict of interest. The choice in a secret vote is never shown.
+A member votes for a `Unit`, with the rank of delegate or alternate. The unit has one ballot per rank, and the
+alternate's only counts if there is no delegate's. A unit can recuse itself because of a conflict of interest.
+The choice in a secret vote is never shown.
 
 `ballot.is_recorded` means that the secretariat entered the ballot. If the rule has `entered_in_room`, it did
 so for a member who was present at a meeting. In a `personal` vote, people vote for themselves.

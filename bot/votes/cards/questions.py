@@ -1,7 +1,7 @@
 """Renders the parts that most messages about a vote share: its question, name, voters and deadline.
 
-A question is stored in one or more languages, the original first, and may end in a link. A vote's roll is the
-list of those who may vote. A club is a community whose members are people, not organisations.
+A question is stored in one or more languages, the original first, and may end in a link. A club is a
+community whose members are people, not organisations.
 
 A straw poll (`rule.straw`) decides nothing, and a consensus call is agreed unless somebody objects.
 `rule.roll` says which members are on the roll of a vote of the whole community: everybody, those present, or

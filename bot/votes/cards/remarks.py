@@ -3,8 +3,7 @@
 A doubt is a remark that flags a vote's question as unclear. For a reason, `remark.given` is the ballot that
 it explains. A reply to a group's update is stored as a remark too, and shares some of these functions.
 
-A unit is one voter: an organisation, a seat or a person. `remark.hidden` is the reason why a remark was
-hidden, and is empty for any other remark.
+`remark.hidden` is the reason why a remark was hidden, and is empty for any other remark.
 """
 
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,6 @@
 """Renders the result sheet, which has everything needed to check a vote's result.
 
-The roll is the list of units (organisations, seats or people) that could vote. The proofs are hashes that tie
-the result to the record, the verifiable log in which ballots are entered.
+The proofs are hashes that tie the result to the record, the verifiable log in which ballots are entered.
 
 `vote.root` is the record's "size:hash" when the vote opened, and the witness has both at the close.
 `vote.code` is a short hash of the rule. A random draw combines a number that was set at the opening

@@ -1,9 +1,9 @@
 """Explains the rule of a vote to the members who are about to vote.
 
 The rule says how ballots are counted, which quorum and majority are needed, and what is secret. A motion is a
-yes/no vote, a straw poll decides nothing, and a consensus call is agreed unless somebody objects. A unit is
-one voter: an organisation, a seat or a person. `rule.subject` is the document that a vote would endorse.
-`rule.is_choice_of_two` means that only two options are ranked, so that it is enough to choose one.
+yes/no vote, a straw poll decides nothing, and a consensus call is agreed unless somebody objects.
+`rule.subject` is the document that a vote would endorse. `rule.is_choice_of_two` means that only two options
+are ranked, so that it is enough to choose one.
 """
 
 from fractions import Fraction

@@ -1,8 +1,7 @@
 """Commands to fill in and submit a ballot form, for one vote or for all of a member's open votes.
 
-`fill` shows the form, and its submit button runs `cast`. A member votes for a unit (an organisation, a seat
-or a person), with the rank of delegate or alternate. A unit is recused if it stays out of a vote because of a
-conflict of interest.
+`fill` shows the form, and its submit button runs `cast`. A member votes for a `Unit`, with the rank of
+delegate or alternate. A unit is recused if it stays out of a vote because of a conflict of interest.
 """
 
 import re

@@ -313,7 +313,7 @@ def _draft_rerun(ctx: Context, vote: Vote, reason: str) -> Vote:
         closes_at,
         opens_at,
         vote.meeting_id,
-        chose_close=False,  # the deadline is the profile's default
+        is_deadline_chosen=False,
     )
     tx.vote_history.add_rerun(vote.id, draft.id)
     draft = _keep_agenda_item(tx, vote, draft)

@@ -3,9 +3,8 @@
 A draft is a `Vote` that has not opened yet, and it belongs to its mover, the member who proposes it. To “hand
 in” a draft is to put it on a meeting's agenda.
 
-A profile is one of the community's named sets of voting rules. A `Rule` holds the question, options and rules
-of one vote. If the vote is to endorse a document, `rule.subject` names the version of that document;
-otherwise it is empty.
+A `Rule` holds the question, options and rules of one vote. If the vote is to endorse a document,
+`rule.subject` names the version of that document; otherwise it is empty.
 
 The right to draft or to open a vote depends on its body, which is who votes: a group or the plenary, for
 example.
@@ -261,7 +260,12 @@ def redraft(ctx: Context) -> Reply:
     plan = plan_draft(merged_ctx, group, profile, edited_rule, _find_chosen_meeting(ctx, vote))
     rule = _apply_version_switch(ctx, vote, plan.rule)
     ctx.tx.votes.replace_draft(
-        vote.id, rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
+        vote.id,
+        rule,
+        plan.closes_at,
+        plan.opens_at,
+        plan.meeting_id,
+        is_deadline_chosen=plan.is_deadline_chosen,
     )
     _reset_agenda_acceptance(ctx, vote)
     ctx.log("motion-redrafted", Key.VOTE.of(vote.id), code=rule.code())
@@ -384,7 +388,12 @@ def _move_to_meeting(ctx: Context, vote: Vote, meeting: Meeting) -> Vote:
     shift = meeting.starts_at - vote.opens_at if vote.opens_at else timedelta(0)
     opens_at = meeting.starts_at if vote.opens_at else None
     ctx.tx.votes.replace_draft(
-        vote.id, vote.rule, vote.closes_at + shift, opens_at, meeting.id, chose_close=bool(vote.chose_close)
+        vote.id,
+        vote.rule,
+        vote.closes_at + shift,
+        opens_at,
+        meeting.id,
+        is_deadline_chosen=bool(vote.is_deadline_chosen),
     )
     return read_vote(ctx.tx, vote.id)
 

@@ -3,7 +3,7 @@
 `poll` asks the group that it names, or otherwise this conversation. `askgroup` always needs a group.
 
 A straw poll is not such a poll (`QuickPoll`), but a `Vote` that decides nothing. The preview of a group's
-poll offers one to those who may draft it. A profile is one of the community's named sets of voting rules.
+poll offers one to those who may draft it.
 """
 
 from collections.abc import Mapping, Sequence

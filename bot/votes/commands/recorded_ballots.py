@@ -5,8 +5,8 @@ The vote's rule can allow this in two cases:
 - `recorded`: an organisation has sent a written instruction, the “letter”.
 - `entered_in_room`: a member of a club is present at its meeting, and needs no letter.
 
-The ballot belongs to a unit, which is the organisation or the person that has the vote. In a club, each
-member is stored as an organisation, so the parameter `organisation` names a person there.
+The ballot belongs to a `Unit`. In a club, each member is stored as an organisation, so the parameter
+`organisation` names a person there.
 """
 
 from collections.abc import Mapping

@@ -3,9 +3,8 @@
 A ballot is proposed for confirmation, but an answer to a poll counts at once, because its `Intent` (the
 command with its arguments) `is_certain`.
 
-A member votes for a *unit*: an organisation, a seat or a person that takes part in the vote. A *motion* is a
-vote with the choices yes, no and abstain. A vote's *stamped* number has a check code, which tells it from an
-earlier vote with the same number.
+A *motion* is a vote with the choices yes, no and abstain. A vote's *stamped* number has a check code, which
+tells it from an earlier vote with the same number.
 """
 
 import re

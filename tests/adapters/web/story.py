@@ -265,7 +265,7 @@ def _draft(tx: Transaction, motion: Motion) -> int:
     vote = tx.votes.add_draft(
         group.id, mover.id, replace(rule, subject=_subject(tx, motion.on)),
         (opens_at or tx.now) + profile.window, opens_at, meeting.id if meeting else None,
-        chose_close=False,
+        is_deadline_chosen=False,
     )  # fmt: skip
     tx.vote_history.add_step(vote.id, StepKind.DRAFTED, mover.id)
     put_on_agenda(tx, vote)  # so that the secretariat can open it

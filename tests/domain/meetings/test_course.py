@@ -57,5 +57,5 @@ def test_people_are_together_from_checking_in_until_an_hour_after_the_planned_en
 
     for at, together in ((-31, False), (-30, True), (0, True), (299, True), (300, False)):
         assert is_under_way(meeting, NINE + at * MINUTE) is together
-    dropped = Meeting(1, "Rome", NINE, NINE + HOUR, "Europe/Rome", dropped_at=NINE)
+    dropped = Meeting(1, "Rome", NINE, NINE + HOUR, "Europe/Rome", cancelled_at=NINE)
     assert not is_under_way(dropped, NINE)

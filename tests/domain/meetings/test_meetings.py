@@ -32,7 +32,7 @@ def test_a_meeting_is_ahead_until_its_last_instant_unless_it_is_dropped() -> Non
     assert MEETING.is_ahead(START - DAY)
     assert MEETING.is_ahead(last)
     assert not MEETING.is_ahead(MEETING.ends_at)
-    assert not replace(MEETING, dropped_at=START - 9 * DAY).is_ahead(START - DAY)
+    assert not replace(MEETING, cancelled_at=START - 9 * DAY).is_ahead(START - DAY)
 
 
 @given(INSTANTS)
