@@ -22,6 +22,7 @@ from urllib.parse import quote, urlsplit
 
 from jinja2 import Environment
 from jinja2.filters import do_mark_safe
+from markupsafe import Markup
 
 from adapters.chat import ranking
 from adapters.chat.form_values import build_hidden_fields, is_folded
@@ -350,6 +351,15 @@ class Renderer:
             keys=self.keys,
             root=self._root,
             form_id=self._form_id,
+        )
+
+    def buttons(self, buttons: Iterable[views.Button], style: str = "") -> str:
+        """Renders buttons that the core has chosen, each on its own. `style` applies to all of them."""
+        return Markup("").join(
+            self._call_macro("link_button", label=button.label, url=self._find_url(button), style=style)
+            if button.page
+            else self.button(button.label, button.command, *button.args, style=style)
+            for button in buttons
         )
 
     def upload_button(self, subject: str, style: str = "") -> str:

@@ -14,29 +14,25 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from bot.args import Args
 from bot.commands.context import DUPLICATE_WINDOW, Context
-from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.instants import parse_instant, to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.domain.meetings.routine import Routine
-from bot.domain.policy import Action, Actor, is_allowed
+from bot.domain.policy import Action, Actor
 from bot.domain.profiles import Body, Profile
 from bot.domain.refusal import blame_parameter
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.votes import Vote, VoteState, is_open_long_enough
+from bot.domain.votes.votes import Vote, is_open_long_enough
 from bot.facts.agenda import is_declined, resolve_item_state, was_on_agenda
 from bot.facts.automatic_items import add_automatic_items
 from bot.facts.channel_people import find_channel_with_people_to_add
 from bot.facts.hall import find_voting_meeting
-from bot.facts.item_votes import fit_profile, is_for_those_present
+from bot.facts.item_votes import fit_profile
 from bot.facts.questions import NEVER_MIND_BUTTON
-from bot.facts.routine import find_vote_item, is_step_automatic
-from bot.facts.versions import find_newer_version, is_expected_to_open
+from bot.facts.routine import find_vote_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Reply
@@ -44,17 +40,14 @@ from bot.views import Asks, Button, Element, Style, Text
 from bot.votes.cards import drafts
 from bot.votes.cards.channel_people import ADD_PEOPLE_COMMAND, render_non_member_count
 from bot.votes.cards.questions import is_for_whole_club, name_question
-from bot.votes.cards.version_choice import build_choice_buttons, may_choose_version
 from bot.votes.cards.version_files import render_public_file_warning
+from bot.votes.draft_buttons import list_draft_buttons, put_first, render_opening_note
 from bot.votes.early_deadlines import build_too_soon_refusal
 from bot.votes.endorsements import add_endorsement
-from bot.votes.lookup import can_be_added_to_agenda, is_private_draft, may_change_draft, may_open_vote
+from bot.votes.lookup import can_be_added_to_agenda, is_private_draft, may_change_draft
 from bot.votes.missing_file import render_missing_file_warning
-from bot.votes.opening import find_opening_obstacle
 from bot.votes.reach import render_draft_reach
-from bot.votes.room import ASK_ALL_COMMAND
 from bot.votes.second_profiles import render_second_profiles
-from bot.votes.switching import find_switch_obstacle
 from bot.votes.voter_rolls import build_roll, list_units_without_voter
 
 
@@ -171,13 +164,10 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile, *, notices: Sequen
     number = str(vote.id)
     units = build_roll(tx, vote, fit_profile(tx, vote, profile))
     units_without_voter = list_units_without_voter(tx, vote, units)
-    # The offer is the button *Open voting*, a text that says why there is no such button, or None.
-    opening_offer = offer_opening(ctx, vote)
-    open_button = opening_offer if isinstance(opening_offer, Button) else None
-    buttons = _list_main_buttons(ctx, vote, open_button)
+    buttons = list_draft_buttons(tx, ctx.actor, vote, l10n, is_agenda_first=_is_prepared_ahead(ctx, vote))
     missing_people_note, add_people_button = _offer_missing_people(ctx, vote)
     if add_people_button:
-        buttons = _put_first(add_people_button, buttons)
+        buttons = put_first(add_people_button, buttons)
 
     # A preview in a chat is only a summary, unless *Details* has asked for “everything”. The summary is cut
     # down further if it also has the button that adds people.
@@ -186,7 +176,7 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile, *, notices: Sequen
     if not is_minimal:
         buttons.append(ctx.button("Save draft", "drafts"))
         buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
-    opening_note = _render_opening_note(ctx, vote, opening_offer)
+    opening_note = render_opening_note(tx, ctx.actor, vote, l10n)
     # The reach is who would get a message about the vote, and who cannot be reached.
     reach_note = render_draft_reach(ctx, vote, units, is_short=is_minimal)
     notes = (reach_note, *_render_file_notes(ctx, vote), missing_people_note, opening_note)
@@ -209,81 +199,12 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile, *, notices: Sequen
     return Reply(replace(card, asks=Asks(no=NEVER_MIND_BUTTON), is_step=True))
 
 
-def _list_main_buttons(ctx: Context, vote: Vote, open_button: Button | None) -> list[Button]:
-    """Returns the buttons that open the vote, put the draft on the agenda, or change the draft."""
-    open_buttons = [open_button] if open_button else []
-    buttons = [*_add_agenda_button(ctx, vote, open_buttons), *_offer_newer_version(ctx, vote)]
-    is_rerun = ctx.tx.vote_history.find_original_id(vote.id) is not None
-    if not is_rerun:  # the text of a rerun is fixed
-        buttons.append(ctx.button("Edit", "redraft", str(vote.id), form=True))
-    if is_for_those_present(ctx.tx, vote):
-        buttons.append(ctx.button("Ask all members instead", ASK_ALL_COMMAND, str(vote.id)))
-    return buttons
-
-
-def _render_opening_note(ctx: Context, vote: Vote, opening_offer: Button | Text | None) -> Text | None:
-    """Says why the draft cannot be opened now, or who will open it. None if the sender has the button."""
-    if isinstance(opening_offer, Button):
-        return None
-    return opening_offer or drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
-
-
 def _render_file_notes(ctx: Context, vote: Vote) -> list[Element]:
     is_public = ctx.has_public_board  # visitors can download the files of endorsed versions
     notes: list[Element] = [*render_public_file_warning(ctx.tx, vote, ctx.l10n)] if is_public else []
     if ctx.stores_files:
         notes += render_missing_file_warning(ctx.tx, ctx.actor, vote, ctx.l10n, has_public_board=is_public)
     return notes
-
-
-def _add_agenda_button(ctx: Context, vote: Vote, buttons: list[Button]) -> list[Button]:
-    """Adds *Add vote to agenda* if the sender may do that.
-
-    It comes first if they are preparing the meeting.
-    """
-    if may_add_to_agenda(ctx, vote):
-        hand_in = ctx.button("Add vote to agenda", "hand in", str(vote.id))
-        buttons = _put_first(hand_in, buttons) if _is_prepared_ahead(ctx, vote) else [*buttons, hand_in]
-    if list_other_meetings(ctx.tx, ctx.actor, vote):
-        buttons.append(ctx.button("Add to a later meeting", *build_meeting_choice(vote), form=True))
-    return buttons
-
-
-def build_meeting_choice(vote: Vote) -> tuple[str, ...]:
-    """Returns the command and the arguments that open the form in which a draft's meeting is chosen."""
-    return "hand in", *Args.from_names({"vote": str(vote.id), OPEN_FORM_FIELD: "yes"}).to_button()
-
-
-def list_other_meetings(tx: Transaction, actor: Actor, vote: Vote) -> list[Meeting]:
-    """Returns the other planned meetings on whose agenda the actor could put a draft that is on none yet."""
-    if (
-        vote.rule.body != Body.PLENARY
-        or vote.item_id
-        or was_on_agenda(tx, vote)
-        or tx.elections.of_vote(vote.id)
-    ):
-        return []
-    return [
-        meeting
-        for meeting in tx.meetings.upcoming()
-        if meeting.id != vote.meeting_id
-        and (tx.agenda.get_freeze(meeting.id) is None or is_allowed(actor, Action.ADMINISTER))
-    ]
-
-
-def _offer_newer_version(ctx: Context, vote: Vote) -> list[Button]:
-    """Returns the button that switches an endorsement to a newer version, if the sender can do that now."""
-    if not (find_newer_version(ctx.tx, vote) and is_expected_to_open(ctx.tx, vote)):
-        return []
-    if not may_choose_version(ctx.tx, ctx.actor, vote) or find_switch_obstacle(ctx.tx, ctx.actor, vote):
-        return []
-    switch, _ = build_choice_buttons(ctx.tx, vote, ctx.l10n)
-    return [replace(switch, style=Style.NORMAL)]
-
-
-def _put_first(first: Button, others: Sequence[Button]) -> list[Button]:
-    """Returns the buttons with `first` at the front, as the only primary one."""
-    return [replace(first, style=Style.PRIMARY), *(replace(button, style=Style.NORMAL) for button in others)]
 
 
 def _offer_missing_people(ctx: Context, vote: Vote) -> tuple[Text | None, Button | None]:
@@ -304,34 +225,6 @@ def _offer_missing_people(ctx: Context, vote: Vote) -> tuple[Text | None, Button
         "Add these people first", ADD_PEOPLE_COMMAND, str(channel.id), str(vote.id), form=True
     )
     return render_non_member_count(channel, count, ctx.l10n), add_button
-
-
-def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:
-    """Returns the button *Open voting*, or a text that says why the draft cannot be opened now.
-
-    None if the vote is not a draft, or if the sender may not open it.
-    """
-    if vote.state is not VoteState.DRAFT or not may_open_vote(ctx.actor, vote):
-        return None
-    if obstacle := find_opening_obstacle(ctx.tx, vote):
-        return ctx.l10n.explain(obstacle)
-    # No button is needed if Plenary will open the vote by itself during its meeting.
-    if vote.opens_at and vote.opens_at > ctx.now and is_step_automatic(ctx.tx, Routine.OPEN, vote.id):
-        return drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
-    return ctx.button("Open voting", "open", str(vote.id), style=Style.PRIMARY)
-
-
-def may_add_to_agenda(ctx: Context, vote: Vote) -> bool:
-    """Whether the sender can add a draft to the agenda now.
-
-    The secretariat can even add to a closed agenda.
-    """
-    if ctx.tx.elections.of_vote(vote.id):
-        return False
-    is_for_agenda = vote.meeting_id is not None and vote.rule.body == Body.PLENARY
-    if is_for_agenda and ctx.is_allowed(Action.ADMINISTER):
-        return not was_on_agenda(ctx.tx, vote)
-    return can_be_added_to_agenda(ctx.tx, vote)
 
 
 def _is_prepared_ahead(ctx: Context, vote: Vote) -> bool:
@@ -365,14 +258,6 @@ def format_draft_title(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
             number=vote.id,
         )
     return l10n.words("Draft {number} (visible only to you)", number=vote.id)
-
-
-def can_edit_draft(tx: Transaction, actor: Actor, vote: Vote) -> bool:
-    """Whether the actor can edit the vote as a draft. The text of a rerun or an election's vote is fixed."""
-    is_fixed = (
-        tx.elections.of_vote(vote.id) is not None or tx.vote_history.find_original_id(vote.id) is not None
-    )
-    return vote.state is VoteState.DRAFT and not is_fixed and may_change_draft(tx, actor, vote)
 
 
 def list_drafts(tx: Transaction, mover: Actor) -> list[Vote]:

@@ -24,10 +24,12 @@ from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
+from bot.facts.meetings import read_meeting
 from bot.groups.cards.reports import format_posting_day, name_author
 from bot.meetings.cards.briefing import AgendaLine, Briefing, collect_briefing
 from bot.meetings.cards.briefing_document import render_briefing_document
 from bot.meetings.cards.briefing_message import render_early_close_notes
+from bot.meetings.cards.change_buttons import Change, list_change_buttons
 from bot.phrases import Localizer
 from bot.ports import Transaction
 
@@ -97,19 +99,18 @@ def _build_shared_content(tx: Transaction, number: int, l10n: Localizer, url: st
         "room": _calculate_max_length(lengths, PAGE_TEXT_BUDGET, MIN_CUT_LENGTH),
         "attached": _describe_attached_updates(tx, briefing, PAGE_TEXT_BUDGET - sum(lengths), l10n),
         "is_cancelled": meeting.cancelled_at is not None,
-        # A meeting is ahead until it ends, and coming until it starts.
         "is_ahead": meeting.is_ahead(tx.now),
-        "is_coming": tx.now < meeting.starts_at,
         # The briefing may change until the agenda is closed (its “freeze”) or the meeting starts.
         "is_final": tx.agenda.get_freeze(meeting.id) is not None or meeting.starts_at <= tx.now,
     }
 
 
 def _build_for_reader(tx: Transaction, shared_content: Content, visit: Visit) -> Content:
-    meeting = tx.meetings.get(shared_content["number"])
+    meeting = read_meeting(tx, shared_content["number"])
     return {
         "days": _list_days(shared_content["briefing"], visit),
-        "own": meeting and build_personal_card(tx, meeting, visit),
+        "own": build_personal_card(tx, meeting, visit),
+        "resend": list_change_buttons(tx, meeting, visit.find_asker(tx), visit.l10n, Change.BRIEFING),
     }
 
 

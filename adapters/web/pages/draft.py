@@ -11,10 +11,9 @@ from adapters.web.site import Site
 from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit, sanitise_path
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
-from bot.domain.votes.rights import OPEN_ACTION_BY_BODY
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import opens_with_meeting
-from bot.facts.item_votes import fit_profile, is_for_those_present
+from bot.facts.item_votes import fit_profile
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Spans, Style, Text
@@ -29,9 +28,9 @@ from bot.votes.cards.rule_descriptions import (
     describe_straw_poll,
 )
 from bot.votes.cards.version_files import render_public_file_warning
-from bot.votes.lookup import can_be_added_to_agenda, has_vote_right, may_change_draft
+from bot.votes.draft_buttons import list_draft_buttons, render_opening_note
+from bot.votes.lookup import may_change_draft
 from bot.votes.missing_file import render_missing_file_warning
-from bot.votes.opening import find_opening_obstacle
 from bot.votes.reach import render_draft_reach
 from bot.votes.second_profiles import render_second_profiles_section
 from bot.votes.voter_rolls import build_roll, list_units_without_voter
@@ -72,9 +71,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
     # The voter list. Its entries are called units, and are usually organisations.
     eligible_voters = build_roll(tx, vote, fit_profile(tx, vote, profile))
     group = tx.groups.get(vote.group_id)
-    may_open = has_vote_right(reader, OPEN_ACTION_BY_BODY, vote)
-    obstacle = find_opening_obstacle(tx, vote) if may_open else None
-    obstacle_text = l10n.explain(obstacle) if obstacle else None
+    opening_note = render_opening_note(tx, reader, vote, l10n)
     has_public_board = site.board_visibility == "public"
     missing_file = render_missing_file_warning(tx, reader, vote, l10n, has_public_board=has_public_board)
     units_without_voter = list_units_without_voter(tx, vote, eligible_voters)
@@ -96,10 +93,6 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
             *backgrounds.render_full_background(tx, vote, l10n, RELATIVE_BASE_URL),
         ),
         "until": _describe_voting_period(tx, vote, visit),
-        "meeting_choice": drafting.build_meeting_choice(vote)
-        if drafting.list_other_meetings(tx, reader, vote)
-        else (),
-        "is_for_those_present": is_for_those_present(tx, vote),
         "options": [
             name_option_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options
         ],
@@ -110,12 +103,9 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
         "rules": describe_rule(vote.rule, len(eligible_voters), l10n),
         "warnings": [*filter(_is_warning, remarks), *render_second_profiles_section(tx, vote, reader, l10n)],
         "remarks": [part for part in remarks if not _is_warning(part)],
-        # If there is such a text, it replaces the button *Open voting*.
-        "instead_of_opening": obstacle_text if may_open else drafts.render_who_opens(tx, vote, l10n),
-        "reach": render_draft_reach(opener, vote, eligible_voters) if may_open and not obstacle else None,
-        "can_be_changed": drafting.can_edit_draft(tx, reader, vote),
-        # This is for the button *Add vote to agenda*.
-        "can_be_handed_in": can_be_added_to_agenda(tx, vote),
+        "opening_note": opening_note,
+        "reach": None if opening_note else render_draft_reach(opener, vote, eligible_voters),
+        "buttons": list_draft_buttons(tx, reader, vote, l10n),
     }
 
 

@@ -224,7 +224,6 @@ def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Conten
         "is_coming": is_coming,
         "is_next": is_confirmed and is_next_meeting(tx, meeting.starts_at),
         "is_cancelled": is_cancelled,
-        "has_notice": meeting.notice_days > 0,
         "is_closed": tx.agenda.get_freeze(meeting.id) is not None,  # whether the agenda is closed
         "is_under_way": is_under_way(meeting, tx.now),
         "summary": build_once(tx, _summarise, meeting, l10n) if is_confirmed and not is_cancelled else (),

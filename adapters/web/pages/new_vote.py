@@ -38,6 +38,7 @@ from bot.requests import Reply
 from bot.views import Card, Fields, Form, Input, Line, Spans
 from bot.votes import drafting, new_votes
 from bot.votes.cards.questions import describe_question
+from bot.votes.draft_buttons import can_edit_draft
 
 MAX_REPEATABLE_VOTES = 3
 RECENT_VOTES_SEARCHED = 30
@@ -88,7 +89,7 @@ def find_form(
         build = new_votes.build_poll_form if match["door"] == POLL_FORM else new_votes.build_start_form
         return build(tx, visit.find_asker(tx), values or {}, visit.l10n)
     vote = tx.votes.get(int(match["draft"]))
-    if vote is None or not drafting.can_edit_draft(tx, visit.find_asker(tx), vote):
+    if vote is None or not can_edit_draft(tx, visit.find_asker(tx), vote):
         return None
     stored_values = new_votes.build_draft_values(tx, vote, visit.zone)
     form = new_votes.build_draft_form(tx, vote, stored_values, visit.l10n)
@@ -167,7 +168,7 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
 
 def _describe_draft(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     description = _describe_vote(tx, vote, f"/drafts/{vote.id}", visit.l10n)
-    return description | {"can_be_changed": drafting.can_edit_draft(tx, visit.find_asker(tx), vote)}
+    return description | {"can_be_changed": can_edit_draft(tx, visit.find_asker(tx), vote)}
 
 
 def _list_repeatable_votes(

@@ -14,17 +14,19 @@ from functools import lru_cache
 
 from adapters.web.parts.minutes_editors import list_editors
 from adapters.web.visits import Audience, Content
+from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesVersion
 from bot.facts.minutes import can_be_corrected
 from bot.facts.usage import shows_verification_codes
+from bot.facts.votes import read_consensus_call
 from bot.groups.cards.reports import name_report_state
 from bot.minutes import content as minutes_versions
 from bot.minutes.cards import full_text
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced_part_warnings
-from bot.minutes.cards.steps import find_next_minutes_step
+from bot.minutes.cards.steps import find_next_minutes_step, list_fact_correction_buttons
 from bot.minutes.cards.summary import read_summary
 from bot.minutes.public import select_edition
 from bot.minutes.references import read_item_number
@@ -32,7 +34,8 @@ from bot.minutes.sent_content import preview_content
 from bot.minutes.typed_names import list_possible_names
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Divider, Element, Spans, Style, Text, plain
+from bot.views import Button, Divider, Element, Spans, Style, Text, plain
+from bot.votes.cards.consensus import build_call_buttons
 
 _STATE_BADGES = {
     MinutesState.DRAFT: (gettext_noop("Draft"), "soon"),
@@ -168,6 +171,8 @@ def build_sheet(tx: Transaction, selection: MinutesSelection, audience: Audience
         "possible_names": list_possible_names(tx, selection.meeting.id, card.body) if is_preview else (),
         # The id of the consensus call (a vote with only objections) in which members review the minutes.
         "call": minutes.calls[-1] if is_under_review else None,
+        "call_buttons": _list_call_buttons(tx, minutes.calls[-1], l10n) if is_under_review else (),
+        "correction_buttons": list_fact_correction_buttons(selection.meeting.id, l10n),
         # The path of the downloads, without the extension.
         "files": f"{selection.path}/{edition}.{_choose_language(audience)}",
     }
@@ -215,3 +220,8 @@ def _begin_section(heading: Spans, tones_by_label: Mapping[str, str]) -> Section
     if dash and state in tones_by_label:
         return Section(heading=(title,), badge=(state, tones_by_label[state]))
     return Section(heading)
+
+
+def _list_call_buttons(tx: Transaction, vote_id: int, l10n: Localizer) -> tuple[Button, ...]:
+    vote = expect(tx.votes.get(vote_id))
+    return build_call_buttons(tx, vote, read_consensus_call(tx, vote), l10n).buttons

@@ -17,13 +17,11 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.spelling import read_number
 from bot.domain.votes.remarks import Remark
-from bot.facts.people import describe_via
 from bot.files.attaching import count_files
 from bot.files.cards import upload_button
 from bot.groups.cards import updates as cards
 from bot.groups.cards.replies import can_reply
 from bot.groups.cards.update_lists import fit_content
-from bot.groups.cards.versions import offer_publication_withdrawal
 from bot.ports import Transaction
 from bot.views import Element, Link, Prose, Text, plain
 from bot.votes.cards.remarks import render_remark_buttons, render_remark_content
@@ -97,31 +95,20 @@ def describe_post(
 ) -> Content:
     """Returns who wrote an update and when, and what the reader can do with it."""
     l10n = visit.l10n
+    age = format_age(update.posted_at, tx.now, visit)
     is_own = is_allowed(actor, Action.EDIT_UPDATE, Target(member_id=update.member_id))
-    can_manage_group = is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id))
-    has_max_files = is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MAX_ATTACHED_FILES
-    names_group = shows_group and not update.is_announcement
-    details = (
-        # The name of the API token that posted it, if any.
-        describe_via(update.via, l10n),
-        cards.name_source(tx, update, l10n),
-        tx.groups.get(update.group_id).name_in(l10n.language) if names_group else "",
-        format_age(update.posted_at, tx.now, visit),
-        l10n.words("edited") if update.version > 1 else "",
-    )
     return {
         "at": update.posted_at,
         "number": update.id,
         "author": tx.people.member(update.member_id).name,
-        "about": " · ".join(filter(None, details)),
+        "about": " · ".join(cards.list_author_details(tx, update, l10n, age, shows_group=shows_group)),
         "takes_replies": can_reply(tx, update),
-        # A publication is the update that announces an output. It can only be withdrawn, with its version.
-        "version_buttons": offer_publication_withdrawal(tx, actor, update, l10n),
+        "buttons": cards.manage_update_buttons(
+            tx, update, actor, l10n, in_place=False, takes_files=visit.stores_files
+        ),
         "is_own": is_own and not update.is_publication,
         # At the limit, *Remove a file* takes the place of *Add a file*.
-        "is_full": has_max_files,
-        "removes_files": has_max_files,
-        "hides": can_manage_group and not (is_own or update.is_publication),
+        "removes_files": is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MAX_ATTACHED_FILES,
     }
 
 

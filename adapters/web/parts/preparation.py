@@ -15,6 +15,7 @@ from bot.domain.meetings.notices import find_notice_time
 from bot.facts.briefing import find_briefing_time
 from bot.facts.meetings import find_phases, list_votes_held
 from bot.facts.minutes import read_minutes_state
+from bot.meetings.cards.change_buttons import Change, list_change_buttons
 from bot.ports import Transaction
 from bot.prompts.cards.tasks import list_secretariat_tasks
 from bot.prompts.upcoming import UpcomingMessage, describe_audience, forecast_steps, list_upcoming_messages
@@ -23,6 +24,16 @@ Stage = tuple[str, str, str]
 """A stage of a meeting: its name, its dates, and its status, which is "done", "now" or ""."""
 PlannedAction = tuple[str, str, str]
 """Something that Plenary will do, as three texts: when, what, and to whom."""
+_CHANGES_ON_PAGE = (
+    Change.DATE,
+    Change.NOTICE,
+    Change.DEADLINE,
+    Change.VENUE,
+    Change.SIGN_UP,
+    Change.AGENDA,
+    Change.BRIEFING,
+    Change.CANCELLATION,
+)
 
 
 class _Milestone(NamedTuple):
@@ -37,6 +48,7 @@ def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit, *, mails:
     """Builds this part of the page. `mails` says whether Plenary can send email."""
     return {
         "stages": _list_stages(tx, meeting, visit),
+        "changes": list_change_buttons(tx, meeting, visit.find_asker(tx), visit.l10n, *_CHANGES_ON_PAGE),
         "now": tx.now,
         "tasks": [
             task

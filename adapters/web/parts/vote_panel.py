@@ -24,7 +24,7 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.votes import Turnout
 from bot.views import Button, Element, Form, Strong, Style, Text, join_sentences, plain
-from bot.votes.cards import backgrounds, ballot_forms, consensus
+from bot.votes.cards import ballot_forms, consensus
 from bot.votes.cards.ballots import (
     build_ballot_buttons,
     describe_how_to_type,
@@ -32,7 +32,7 @@ from bot.votes.cards.ballots import (
     render_options,
     render_seat_count,
 )
-from bot.votes.cards.endorsements import render_subject, render_version_warnings
+from bot.votes.cards.endorsements import render_version_warnings
 from bot.votes.cards.own_ballots import render_own_ballot
 from bot.votes.cards.questions import (
     describe_deadline,
@@ -40,9 +40,9 @@ from bot.votes.cards.questions import (
     describe_voters,
     name_vote,
     render_meeting_close_warning,
+    render_question_details,
 )
 from bot.votes.cards.remark_forms import build_reason_field
-from bot.votes.cards.remarks import render_doubts
 from bot.votes.cards.result_bars import render_running_tally
 from bot.votes.cards.results import render_outage_note
 from bot.votes.cards.rule_descriptions import describe_effect, describe_readers, describe_rule
@@ -147,11 +147,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "cautions": render_version_warnings(tx, vote, l10n),
         "about": (
             *render_seat_count(tx, vote, l10n),
-            # What the vote would endorse, if anything.
-            *render_subject(tx, vote, l10n, RELATIVE_BASE_URL),
-            *backgrounds.render_full_background(tx, vote, l10n, RELATIVE_BASE_URL),
-            # How many people find the question unclear.
-            *render_doubts(tx, vote, l10n),
+            *render_question_details(tx, vote, l10n, RELATIVE_BASE_URL, is_whole=True),
             *render_withdrawn(tx, vote, l10n),
             *render_meeting_close_warning(tx, vote, l10n),
             *render_outage_note(tx, vote, l10n),

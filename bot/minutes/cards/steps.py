@@ -265,3 +265,13 @@ def render_publication_status(tx: Transaction, meeting_id: int, l10n: Localizer)
         title = l10n.words("The minutes have not been published yet")
         text = l10n.paragraph(l10n.title(read_meeting(tx, meeting_id)))
     return l10n.card(title, text, l10n.button("Read the minutes", "note", str(meeting_id)))
+
+
+def list_fact_correction_buttons(meeting_id: int, l10n: Localizer) -> tuple[Button, ...]:
+    """Returns the buttons that correct who was there, who chaired, and when."""
+    number = str(meeting_id)
+    return (
+        l10n.button("Correct attendance", "correct-attendance", number),
+        l10n.button("Change who chaired", "change-meeting", number),
+        l10n.button("Correct start and end", "correct-hours", number),
+    )

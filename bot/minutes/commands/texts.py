@@ -25,6 +25,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.text_limits import check_text_has_words, check_title
 from bot.minutes.cards import editors
+from bot.minutes.cards.steps import list_fact_correction_buttons
 from bot.minutes.commands.minutes import MINUTES_MEETING_PARAM
 from bot.minutes.commands.saving import MinutesEdit, open_editing, require_editable
 from bot.minutes.item_notes import append_to_item_notes
@@ -108,11 +109,7 @@ def _add_correction_buttons(ctx: Context, form: Form) -> Form:
     """Adds buttons to correct attendance, chair and hours, unless the meeting is unknown or under way."""
     if not ctx.text("meeting") or is_under_way(open_editing(ctx).meeting, ctx.now):
         return form
-    meeting = ctx.text("meeting")
-    attendance = ctx.button("Correct attendance", "correct-attendance", meeting)
-    chair = ctx.button("Change who chaired", "change-meeting", meeting)
-    hours = ctx.button("Correct start and end", "correct-hours", meeting)
-    return replace(form, others=(attendance, chair, hours))
+    return replace(form, others=list_fact_correction_buttons(open_editing(ctx).meeting.id, ctx.l10n))
 
 
 def _read_saved(ctx: Context) -> StoredValues | None:

@@ -81,7 +81,15 @@ def render_question_link(question: str, l10n: Localizer) -> tuple[Text, ...]:
 def render_question(
     tx: Transaction, vote: Vote, l10n: Localizer, url: str, *, is_whole: bool = False
 ) -> tuple[Element, ...]:
-    """Renders the question as the first element, followed by what it is about.
+    """Renders the question as the first element, followed by its details."""
+    question = l10n.paragraph(*describe_question(vote.rule, l10n))
+    return (question, *render_question_details(tx, vote, l10n, url, is_whole=is_whole))
+
+
+def render_question_details(
+    tx: Transaction, vote: Vote, l10n: Localizer, url: str, *, is_whole: bool
+) -> tuple[Element, ...]:
+    """Renders what a question is about, for a chat and for a page.
 
     That is the document to endorse, the background (an explanatory text with attachments), a link to the
     minutes being approved, and a note if people find the question unclear. `is_whole` shows the full
@@ -89,7 +97,6 @@ def render_question(
     """
     render_background = render_full_background if is_whole else render_background_excerpt
     return (
-        l10n.paragraph(*describe_question(vote.rule, l10n)),
         *endorsements.render_subject(tx, vote, l10n, url),
         *render_background(tx, vote, l10n, url),
         *endorsements.render_voted_minutes_link(tx, vote, l10n, url),

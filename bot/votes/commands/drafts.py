@@ -59,15 +59,8 @@ from bot.votes.cards.ballots import render_options
 from bot.votes.cards.officers import VoteSuggested
 from bot.votes.closing import void_vote
 from bot.votes.commands import motions
-from bot.votes.drafting import (
-    create_draft,
-    format_draft_title,
-    list_drafts,
-    list_other_meetings,
-    may_add_to_agenda,
-    plan_draft,
-    preview_draft,
-)
+from bot.votes.draft_buttons import list_other_meetings, may_add_to_agenda
+from bot.votes.drafting import create_draft, format_draft_title, list_drafts, plan_draft, preview_draft
 from bot.votes.endorsements import ENDORSEMENT_PARAMS, has_draft_on_agenda, refuse_withdrawn_version
 from bot.votes.lookup import authorise_vote, require_visible_vote, require_vote
 from bot.votes.opening import read_profile
@@ -367,7 +360,7 @@ def _find_other_meeting(ctx: Context, vote: Vote) -> Meeting | None:
 
     An empty input in the form means the next meeting, if the draft has none or that one's agenda is closed.
     """
-    if ctx.request.args.fields and not ctx.text("meeting") and not may_add_to_agenda(ctx, vote):
+    if ctx.request.args.fields and not ctx.text("meeting") and not may_add_to_agenda(ctx.tx, ctx.actor, vote):
         return next(iter(list_other_meetings(ctx.tx, ctx.actor, vote)), None)
     if not ctx.text("meeting") or ctx.number("meeting") == vote.meeting_id:
         return None
@@ -409,7 +402,7 @@ def _require_fit_for_agenda(ctx: Context) -> None:
             refusal.offer("Contact the secretariat", "contact")
         raise refusal.offer("View draft", *find_draft_command(ctx.tx, vote))
     is_choosing = OPEN_FORM_FIELD in ctx.request.args.by_name and list_other_meetings(ctx.tx, ctx.actor, vote)
-    has_meeting = _find_other_meeting(ctx, vote) or is_choosing or may_add_to_agenda(ctx, vote)
+    has_meeting = _find_other_meeting(ctx, vote) or is_choosing or may_add_to_agenda(ctx.tx, ctx.actor, vote)
     if not (has_meeting or was_on_agenda(ctx.tx, vote)):
         raise Refusal(
             "Draft {number} cannot be added to an agenda. "

@@ -25,7 +25,7 @@ from bot.views import Form, Text
 from bot.votes import question_params
 from bot.votes.cards import questions
 from bot.votes.commands import motions
-from bot.votes.drafting import offer_opening
+from bot.votes.draft_buttons import offer_opening
 from bot.votes.lookup import (
     authorise_vote,
     is_private_draft,
@@ -143,7 +143,7 @@ def translate(ctx: Context) -> Reply:
             "The vote’s verification code covers all language versions."
         ),
         ctx.button("Details", "vote", str(vote.id)) if is_vote_visible(ctx, vote) else None,
-        offer_opening(ctx, vote),
+        offer_opening(ctx.tx, ctx.actor, vote, ctx.l10n),
     )
 
 
