@@ -156,7 +156,7 @@ def _require_pairs(ctx: Context) -> list[Pair]:
     if isinstance(other := ctx.values.get("other"), Member):
         pairs = [pair for pair in pairs if other.id in (pair.newcomer.id, pair.known.id)]
     if not pairs:
-        raise Refusal("This question has been settled.").offer("Secretariat", "secretariat")
+        raise Refusal("This question has been settled.").offer("Secretariat", "desk")
     return pairs
 
 
