@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 
 import pytest
-from hypothesis import example, given
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from bot.domain.policy import (
@@ -145,6 +145,7 @@ def test_the_allowed_roles_of_every_action_match_the_table_in_order() -> None:
     assert {action.value: " ".join(list_allowed_relations(action)) for action in Action} == TABLE
 
 
+@settings(max_examples=3000)
 @given(ACTORS, TARGETS)
 @example(Actor(True, MEMBER, community_roles=frozenset({"secretary"})), Target(member_id=MEMBER))
 def test_the_policy_is_the_table(actor: Actor, target: Target) -> None:

@@ -8,6 +8,7 @@ import pytest
 from bot.args import Args, split_command
 from bot.commands.params import format_example
 from bot.views import Card, Form
+from tests.crowd.screens import read_view
 from tests.rigs.office import REGISTRY, WORDS, as_form
 from tests.rigs.timely import Timely
 from tests.typed.stage import Stage
@@ -157,3 +158,13 @@ def test_letters_within_a_name_do_not_name_somebody(stage: Stage) -> None:
 
     assert not answer.changed
     assert "Ana Reyes" in answer.text
+
+
+def test_a_value_that_the_command_does_not_read_stops_it(stage: Stage) -> None:
+    """Only a check-in reads the session, and this meeting has not begun."""
+    answer = stage.types("delegate", f"attend 1 online session {ODD}", is_addressed=True)
+
+    assert stage.types("delegate", "attend 1 online", is_addressed=True).changed
+    assert not answer.changed
+    assert isinstance(answer.reply.view, Form)
+    assert f"“{ODD}” was not recognised" in read_view(answer.reply.view)

@@ -169,6 +169,7 @@ def test_the_messages_about_a_result_share_one_count_and_read_no_single_ballots(
     assert timely.do(lambda tx: vote_figures.calculate_figures(tx, facts.read_vote(tx, 1))).cast == 1
     timely.says("ana", "vote 1 yes")
     timely.later(days=6)
+    vote_figures._count_figures.cache_clear()  # the close has already counted
     spy = Mock(wraps=count_figures)
     monkeypatch.setattr("bot.facts.vote_figures.count_figures", spy)
     for slow in ("ballots.Ballots.list_current", "attendance.Attendance.of_meeting"):
@@ -178,4 +179,4 @@ def test_the_messages_about_a_result_share_one_count_and_read_no_single_ballots(
     lines = {timely.do(lambda tx: plain(describe_outcome(tx, vote, WORDS("en")))) for _ in range(3)}
 
     assert lines == {"Passed. 1 for, 0 against, 0 abstained."}
-    assert spy.call_count <= 1
+    assert spy.call_count == 1
