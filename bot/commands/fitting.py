@@ -23,7 +23,6 @@ from bot.commands.days import count_day_words, find_days
 from bot.commands.parsing import NameMatchers, assign_words
 from bot.commands.periods import split_period
 from bot.commands.registry import Registry
-from bot.commands.rhythms import REPEAT_PARAM_NAME
 from bot.commands.unused_words import split_leftovers
 from bot.commands.values import build_name_matchers
 from bot.domain.dates import find_dates, normalise_time_range
@@ -121,8 +120,7 @@ class Fitter:
         """Assigns words to the command's parameters, and notes those that do not fit."""
         values, leftover_words = self.assign_words(command, args)
         given = tuple(param for param in command.params if param.name in values)
-        unfit = (param for param in given if not self.accepts(command, param, values[param.name]))
-        invalid = tuple(param for param in unfit if not self._is_hour_of_rhythm(param, values))
+        invalid = tuple(param for param in given if not self.accepts(command, param, values[param.name]))
         return ParseAttempt(command, args, values, leftover_words, given, invalid)
 
     def assign_words(self, command: Command, args: Args) -> tuple[dict[str, str], tuple[str, ...]]:
@@ -138,11 +136,6 @@ class Fitter:
             vocabulary=self.ctx.l10n.vocabulary,
             count_day_words=partial(count_day_words, self.ctx),
         )
-
-    def _is_hour_of_rhythm(self, param: Param, values: Mapping[str, str]) -> bool:
-        """Whether the value is a time of day that takes its day from a recurrence: “every Tuesday at 10”."""
-        needs_day = param.takes is Takes.PERIOD and REPEAT_PARAM_NAME in values
-        return needs_day and self.is_date(f"{self.ctx.now:%F} {values[param.name]}")  # with today's date
 
     def assign_text(self, name: str, text: str) -> dict[str, str]:
         """Returns the values for the command `name`: a question with its options, or else the whole text."""

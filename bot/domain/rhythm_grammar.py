@@ -159,23 +159,6 @@ def starts_with_end_clause(text: str, vocabulary: Vocabulary) -> bool:
     return bool(_END_CLAUSE.match("".join(token.letter for token in _tokenise(text, vocabulary))))
 
 
-def split_monthly_day(text: str, vocabulary: Vocabulary) -> tuple[Repetition, str] | None:
-    """Splits “the second Tuesday 10:00” into the monthly rhythm that it may mean, and the remaining text.
-
-    Returns None if the text does not begin with such a day.
-    """
-    tokens = [*_tokenise(text, vocabulary)]
-    # An ordinal and a weekday, with no name of a month after them.
-    match = re.match("s*rd(?!.*c)", "".join(token.letter for token in tokens))
-    if match is None:
-        return None
-    ordinal, weekday = tokens[match.end() - 2 : match.end()]
-    if ordinal.number == _FIFTH:
-        return None
-    rhythm = Rhythm.MONTHLY_LAST if ordinal.number == LAST_IN_MONTH else Rhythm.MONTHLY
-    return Repetition((rhythm,), weekday.number, ordinal.number), text[weekday.end :].strip(" ,")
-
-
 def parse_repetition(text: str, vocabulary: Vocabulary) -> Repetition:
     """Parses a typed rhythm, or the value of a form or button.
 

@@ -8,9 +8,7 @@ mean, and perhaps a `weekday` and an `ordinal` (which such weekday of the month)
 be fortnightly or monthly, so its `is_clear` is False. `find_first_day` returns the first day, from a given
 one on, that fits the text.
 
-If the input is ambiguous, the `ask_…` functions raise a `Refusal` with a button for each meaning, which runs
-the command again with clear arguments. Otherwise they just return. These buttons carry `ctx.raw_values`, the
-arguments as they were typed.
+Ambiguous words are refused, with a button that opens the form with everything that was typed.
 """
 
 import re
@@ -44,7 +42,7 @@ from bot.domain.rhythm_grammar import (
     Repetition,
     find_rhythm_spans,
     parse_repetition,
-    split_monthly_day,
+    starts_with_end_clause,
 )
 from bot.domain.rhythms import Rhythm, fit_rhythm
 from bot.domain.typed_words import split_normalised
@@ -55,8 +53,6 @@ _HOUR_PATTERN = re.compile(r"\d:\d\d|^\D+\d+ ?(?:h|min)")
 """Matches a time of day (“15:00”) or a time from now (“in 2h”), but not “15h”, which could be either."""
 _DAY = timedelta(days=1)
 _CALL_RHYTHMS = tuple(rhythm for rhythm in Rhythm if rhythm is not Rhythm.WEEKDAYS)
-_MAX_TIME_WORDS = 12
-"""The most words that are tried as the date and time in front of a topic."""
 
 
 def _list_rhythm_options(ctx: Context, first: date | None = None) -> list[tuple[str, str]]:
@@ -137,7 +133,7 @@ def _read_repetition(ctx: Context) -> Repetition | None:
     if text in ("", NO_REPETITION):
         return None
     repetition = _parse_call_repetition(ctx, text)
-    if repetition.has_end:
+    if repetition.has_end or _has_last_day(ctx):
         refusal = Refusal(
             "A recurring call cannot have an end date.",
             remedy="Leave out the end date. You can cancel the remaining calls later.",
@@ -152,8 +148,14 @@ def _read_repetition(ctx: Context) -> Repetition | None:
         )
         raise _add_form_button(ctx, refusal)
     if not repetition.is_clear:
-        raise _add_rhythm_buttons(ctx, Refusal("What do you mean by “{words}”?", words=text), repetition)
+        raise _add_form_button(ctx, Refusal("What do you mean by “{words}”?", words=text))
     return repetition
+
+
+def _has_last_day(ctx: Context) -> bool:
+    """Whether “until” follows the start, without the hour of the call's end: “11:00 until 18 December”."""
+    start_words = split_normalised(split_period(ctx.raw_values.get("date", "")).start)
+    return not ctx.l10n.vocabulary.words("rhythm until").isdisjoint(start_words[1:])
 
 
 def _add_form_button(ctx: Context, refusal: Refusal) -> Refusal:
@@ -166,53 +168,27 @@ def _build_form_args(ctx: Context) -> tuple[str, ...]:
     return Args.from_names({**ctx.raw_values, OPEN_FORM_FIELD: "yes"}).to_button()
 
 
-def _add_rhythm_buttons(ctx: Context, refusal: Refusal, repetition: Repetition) -> Refusal:
-    """Adds a button for each rhythm that the repetition can mean, and returns the refusal."""
-    for rhythm in repetition.rhythms:
-        day = replace(repetition, rhythms=(rhythm,)).find_first_day(ctx.now.date())
-        # The label gets a day only if the text names a week of the month, as in “the second Tuesday”.
-        label_day = None if repetition.ordinal is None else day
-        label = label_rhythm(rhythm, label_day, ctx.l10n)
-        _add_repeat_button(ctx, refusal, label, repetition.format_button_value(rhythm))
-    return refusal
-
-
-def _add_repeat_button(ctx: Context, refusal: Refusal, label: str, repeat: str) -> None:
-    """Adds a button that runs the command again with this value for `repeat`."""
-    values = Args.from_names({**ctx.raw_values, "repeat": repeat})
-    refusal.offer(phrase("{name}", name=label), ctx.command.name, *values.to_button())
-
-
 def ask_about_topic(ctx: Context) -> None:
-    """Asks whether the call repeats, if a topic without quotation marks suggests it: “Weekly review”."""
+    """Refuses a typed topic without quotation marks that may say how the call repeats: “Weekly review”."""
     args = ctx.request.args
     topic = ctx.text("topic")
     is_quoted = any(token == topic and args.is_quoted(index) for index, token in enumerate(args.tokens))
-    is_typed = bool(args.line)
-    if is_typed and not is_quoted and not ctx.text("repeat"):
-        _ask_whether_repeated(ctx, topic)
+    if args.line and not is_quoted and _may_describe_repetition(ctx, topic):
+        refusal = Refusal("Is this a recurring call? Its topic contains the words “{words}”.", words=topic)
+        raise _add_form_button(ctx, refusal)
 
 
-def _ask_whether_repeated(ctx: Context, topic: str) -> None:
-    """Asks whether the call repeats, if the topic names a rhythm or begins with a word such as “every”."""
+def _may_describe_repetition(ctx: Context, topic: str) -> bool:
+    """Whether the topic names a rhythm, begins with a word such as “every”, or may end or start a series."""
     vocabulary = ctx.l10n.vocabulary
-    rhythm_text = " ".join(topic[span.start : span.stop] for span in find_rhythm_spans(topic, vocabulary))
-    if not (rhythm_text or _begins_with_every(ctx, topic)):
-        return
-    refusal = Refusal(
-        "Is this a recurring call? Its topic contains the words “{words}”.", words=rhythm_text or topic
-    )
-    _add_repeat_button(ctx, refusal, ctx.l10n.words("Once"), NO_REPETITION)
-    repetition = _parse_call_repetition(ctx, rhythm_text)
-    if repetition.rhythms:
-        raise _add_rhythm_buttons(ctx, refusal, repetition)
-    raise _add_form_button(ctx, refusal)
-
-
-def _begins_with_every(ctx: Context, topic: str) -> bool:
+    words = split_normalised(topic)
+    if not words:
+        return False
     # `mask_phrases` replaces the words of each matching phrase with None.
-    masked_words = ctx.l10n.vocabulary.mask_phrases("rhythm every", split_normalised(topic))
-    return bool(masked_words) and masked_words[0] is None
+    if find_rhythm_spans(topic, vocabulary) or vocabulary.mask_phrases("rhythm every", words)[0] is None:
+        return True
+    is_limit = starts_with_end_clause(topic, vocabulary) or words[0] in vocabulary.words("rhythm since")
+    return is_limit and bool(ctx.text("repeat"))
 
 
 def _complete_date_text(ctx: Context, repetition: Repetition, before: Call | None) -> str:
@@ -290,86 +266,18 @@ def _find_named_zone(date_text: str, sender_zone: str) -> str:
 
 def _read_start(ctx: Context, text: str) -> datetime:
     """Returns the start of a new call. Refuses a text that is no date or has no hour."""
-    if not is_exact_time(text):
-        is_typed = bool(ctx.request.args.line)
+    if not is_exact_time(text) or _has_last_day(ctx):
         is_from_form = bool(ctx.request.args.fields)
-        if is_typed:
-            _ask_about_monthly_day(ctx)
-            _ask_about_trailing_topic(ctx)
         remedy = None if is_from_form else phrase("If you include a topic, put it in quotation marks.")
-        refusal = Refusal("“{words}” is not a valid date or time.", words=text, remedy=remedy)
+        refusal = Refusal(
+            "“{words}” is not a valid date or time.", words=ctx.raw_values["date"], remedy=remedy
+        )
         raise refusal.offer("Schedule a call", "call", *_build_form_args(ctx))
     if not _HOUR_PATTERN.search(text):
         raise Refusal(
             "What time does the call start?", remedy="For example, Friday 15:00 (in your time zone)"
         )
     return parse_instant(text, ctx.now, ctx.member.zone)
-
-
-def _is_time(ctx: Context, text: str) -> bool:
-    """Whether the text can be read as a date that includes a time of day."""
-    start = split_period(text).start
-    readings = find_dates(start, ctx.now, ctx.member.zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
-    return any(":" in reading for reading in readings)
-
-
-def _ask_about_monthly_day(ctx: Context) -> None:
-    """Asks whether “the second Tuesday 10:00” is one call or a series."""
-    date_text = ctx.raw_values.get("date", "")
-    parts = split_monthly_day(date_text, ctx.l10n.vocabulary)
-    if parts is None:
-        return
-    repetition, hour = parts
-    day = repetition.find_first_day(to_local(ctx.now, ctx.member.zone).date() + _DAY)
-    first_start = f"{day} {hour}"
-    if not _is_time(ctx, first_start):
-        return
-    # The buttons carry the date of the first call in place of the typed words.
-    dated_ctx = replace(ctx, raw_values={**ctx.raw_values, "date": first_start})
-    refusal = Refusal("What do you mean by “{words}”?", words=date_text)
-    _add_rhythm_buttons(dated_ctx, refusal, repetition)
-    once_label = ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day))
-    _add_repeat_button(dated_ctx, refusal, once_label, NO_REPETITION)
-    raise refusal
-
-
-def _ask_about_trailing_topic(ctx: Context) -> None:
-    """Asks whether the words after a time are the topic: “Thursday 12:00 Budget”."""
-    if ctx.text("topic"):
-        return
-    parts = _split_time_and_topic(ctx, ctx.raw_values.get("date", ""))
-    if parts is None:
-        return
-    time_text, topic = parts
-    split_ctx = replace(ctx, raw_values={**ctx.raw_values, "date": time_text, "topic": topic})
-    if not ctx.text("repeat"):
-        _ask_whether_repeated(split_ctx, topic)
-    refusal = Refusal(
-        "Is “{words}” the topic of the call?",
-        words=topic,
-        remedy="If you include a topic, put it in quotation marks.",
-    )
-    refusal.offer("Use as topic", ctx.command.name, *Args.from_names(split_ctx.raw_values).to_button())
-    if ctx.optional_group() == ctx.tx.groups.plenary and not ctx.text("place"):
-        values_with_place = {**split_ctx.raw_values, "topic": "", "place": topic}
-        refusal.offer("Use as location", ctx.command.name, *Args.from_names(values_with_place).to_button())
-    raise refusal.offer("Schedule a call", "call", *_build_form_args(split_ctx))
-
-
-def _split_time_and_topic(ctx: Context, text: str) -> tuple[str, str] | None:
-    """Splits the text after the longest run of leading words that is a time. None if there is no such run."""
-    words = text.split()
-    max_length = min(len(words) - 1, _MAX_TIME_WORDS)  # at least one word is left for the topic
-    lengths = range(max_length, 0, -1)
-    length = next((count for count in lengths if _is_time(ctx, " ".join(words[:count]))), None)
-    if length is None:
-        return None
-    # The vocabulary has named lists of words, and "small" is the list of filler words.
-    filler_words = ctx.l10n.vocabulary.words("small")
-    # Move trailing filler words to the topic, such as “in the” in “19:30 in the back room”.
-    while length > 1 and words[length - 1] in filler_words:
-        length -= 1
-    return " ".join(words[:length]), " ".join(words[length:])
 
 
 def _read_changed_start(ctx: Context, text: str, before: Call) -> datetime:

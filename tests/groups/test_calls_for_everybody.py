@@ -101,11 +101,12 @@ def test_a_form_plans_it(club: ChatClub, by_button: bool) -> None:
     assert "not have a link" not in planned
 
 
-def test_words_after_the_time_can_become_the_place(club: ChatClub) -> None:
-    question = club.chats("Sam", "call everybody Sunday 19:00 Town Hall")
+def test_words_after_the_time_go_into_the_form(club: ChatClub) -> None:
+    refusal = club.chats("Sam", "call everybody Sunday 19:00 Town Hall")
 
-    assert "Call for all members" in read_view(club.presses("Sam", question, "Use as location"))
-    assert "Town Hall" in read_view(club.chats("Max", "calls"))
+    form = as_form(club.chats_form("Sam", refusal.buttons[0]))
+
+    assert read_untouched(form)["date"] == "Sunday 19:00 Town Hall"
 
 
 def test_a_reminder_comes_the_day_before_and_nothing_else(choir: ChatClub) -> None:
