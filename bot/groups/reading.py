@@ -17,7 +17,6 @@ from bot.commands.context import Context
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
-from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action
 from bot.domain.schedules import split_schedule
 from bot.domain.spelling import read_number
@@ -31,7 +30,6 @@ from bot.groups.unposted import ATTENDANCE_COMMANDS, OTHER_USES_FIELD
 from bot.reading.intents import Intent
 from bot.reading.line import Line
 from bot.views import Button
-from bot.votes.remarks import find_discussed_subject
 
 _LABEL_EXCERPT_LENGTH = 24
 """How many characters of an update a button's label quotes."""
@@ -51,15 +49,6 @@ def read_schedule_line(line: Line) -> Intent | None:
     if split_schedule(text_after_command, line.vocabulary) is None:
         return None
     return Intent(attempt.command.name, Args.from_names({"text": text_after_command}), is_certain=True)
-
-
-def read_reply_in_thread(text: str, ctx: Context) -> Intent | None:
-    """Reads the text as a reply if it mentions Plenary in an update's thread and is no command."""
-    # The key of the thing in whose thread the text was written, such as "update:12".
-    kind, update_id = split_key(find_discussed_subject(ctx))
-    if kind != Key.UPDATE:
-        return None
-    return Intent(REPLY_COMMAND, Args.from_button(update_id, text), is_certain=True)
 
 
 def read_reply_to_notice(text: str, ctx: Context) -> Intent | None:

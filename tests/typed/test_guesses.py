@@ -166,7 +166,6 @@ def test_a_proposed_call_keeps_its_day_and_its_link(stage: Stage) -> None:
         ("who else is in the training wg", "Training"),
         ("which points are on the agenda so far", "Agenda"),
         ("xyzzy generator?", "No results"),
-        ("thanks a lot, that helps", "I am here if you need me"),
     ],
 )
 def test_a_question_gets_an_answer_and_no_button_to_it(stage: Stage, line: str, title: str) -> None:
@@ -359,8 +358,8 @@ def test_these_short_forms_are_understood(stage: Stage, who: str, line: str, fir
 def test_a_mistyped_command_gets_the_offer_of_a_similar_one(stage: Stage) -> None:
     card = ask(stage, "delgte")
 
-    assert card.title == "“delgte” was not recognised"
-    assert [button.command for button in card.buttons] == ["delegate", "delegates", "help", "contact"]
+    assert card.title == "I do not know the command “delgte”"
+    assert [button.command for button in card.buttons] == ["delegate", "help"]
 
 
 def test_the_form_to_sign_up_begins_with_the_next_meeting_and_has_no_session(prepared: Office) -> None:

@@ -282,7 +282,7 @@ def test_no_after_a_request_for_news_is_no_vote(chatting: Prompted) -> None:
     ("who", "line", "meanwhile", "new"),
     [
         ("lead", "cancel call 1", "move call 1 2026-09-17 14:00", "2026-09-17"),
-        ("secretary", "move the meeting to 28 October", "meeting 1 date 2026-11-04", "2026-11-04"),
+        ("secretary", "meeting 1 date 28 October?", "meeting 1 date 2026-11-04", "2026-11-04"),
         (
             "lead",
             "set up a call on 18 Sept 10:00",

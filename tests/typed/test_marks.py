@@ -125,11 +125,9 @@ def test_a_name_may_have_a_sign_or_marks_around_it(staffed: Office) -> None:
         "invita a Nadia Khoury nadia@example.org de Blue Ridge Relief",
     ],
 )
-def test_an_invitation_may_name_the_person_first(staffed: Office, line: str) -> None:
-    staffed.says("clerk", line)
-
-    (nadia,) = staffed.do(lambda tx: tx.people.find_by_name("Nadia"))
-    assert (nadia.name, nadia.mail) == ("Nadia Khoury", "nadia@example.org")
+def test_an_invitation_that_names_the_person_first_leads_to_the_form(staffed: Office, line: str) -> None:
+    assert staffed.types("clerk", line).buttons[0].command == "invite"
+    assert not staffed.do(lambda tx: tx.people.find_by_name("Nadia"))
 
 
 @pytest.mark.parametrize(

@@ -4,8 +4,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from bot.service.parser import typed_lines
-from bot.service.parser.message import prepare_message
+from bot.reading.line import Line
+from bot.service.parser import message, typed_lines
 from tests.crowd.screens import read_view
 from tests.typed.stage import Stage
 
@@ -33,12 +33,12 @@ from tests.typed.stage import Stage
 def test_only_a_plain_update_skips_the_other_parsers_and_its_answer_is_the_same(
     stage: Stage, monkeypatch: pytest.MonkeyPatch, line: str, is_addressed: bool, is_plain: bool
 ) -> None:
-    other_parsers = Mock(wraps=prepare_message)
-    monkeypatch.setattr(typed_lines, "prepare_message", other_parsers)
+    split_line = Mock(wraps=Line)
+    monkeypatch.setattr(message, "Line", split_line)
 
     answer = stage.types("delegate", line, is_addressed=is_addressed)
 
-    assert other_parsers.called is not is_plain
+    assert split_line.called is not is_plain
     monkeypatch.setattr(typed_lines, "read_plain_update", Mock(return_value=None))
     expected = stage.types("delegate", line, is_addressed=is_addressed)
     assert read_view(answer.reply.view) == read_view(expected.reply.view)

@@ -5,11 +5,12 @@ from pathlib import Path
 import pytest
 
 from bot.args import split_command
+from bot.commands.fitting import Fitter
 from bot.domain.people.people import IdentityKey, Platform
 from bot.home.cards.offers import list_offers
 from bot.ports import Transaction
 from bot.requests import ConversationKey, Request
-from bot.service.parser.message import prepare_message
+from bot.service.parser.message import Message
 from bot.sources import Sent
 from tests.crowd.screens import read_view
 from tests.rigs.office import REGISTRY, Office, as_card, list_commands
@@ -137,7 +138,7 @@ def judge_guess(stage: Stage, tx: Transaction, line: Line) -> bool | None:
     chat = ConversationKey(Platform.WEB, "web", line.who, personal=True)
     request = Request("1", sender, chat, *split_command(line.typed), source=Sent(is_addressed=True))
     ctx = stage.office._dispatch.build_context(tx, request)
-    guess = prepare_message(line.typed, ctx, REGISTRY).guess
+    guess = Message(line.typed, Fitter(ctx, REGISTRY)).guess
     offered = {offer.command for offer in list_offers(guess.certain_intention, ctx.commands)}
     meant, _ = REGISTRY.resolve(*split_command(line.command))
     return meant is not None and meant.name in offered if offered and not guess.is_too_weak_to_show else None

@@ -2,18 +2,15 @@
 
 import logging
 import secrets
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Command
 from bot.commands.proposals import QUESTION_ID_FIELD
-from bot.commands.referrals import offer_secretariat
-from bot.domain.refusal import Refusal, phrase
+from bot.domain.refusal import Refusal
 from bot.domain.spelling import spell_out_markup
 from bot.phrases import Localizer
 from bot.ports import CommitUnknown
 from bot.requests import Reply, Request
-from bot.service.handler.special_cases import add_help_button
 from bot.views import Actions, Button, Card, Element, Spans, Style, Text, View
 
 log = logging.getLogger("plenary.dispatch")
@@ -77,14 +74,6 @@ def _extract_reason(refusal: View, l10n: Localizer) -> Spans:
         return (refusal.title,)
     parts = refusal.body if isinstance(refusal, Card) else refusal.intro
     return next((part.spans for part in parts if isinstance(part, Text)), (refusal.title,))
-
-
-def build_unknown_command_reply(request: Request, similar: Iterable[Command], l10n: Localizer) -> Reply:
-    """Returns the refusal of an unknown command, with a button for each of the `similar` ones."""
-    refusal = Refusal("“{word}” was not recognised.", word=l10n.excerpt(request.command, MAX_QUOTE_LENGTH))
-    for command in similar:
-        refusal.offer(phrase("{name}", name=l10n.name("verb", command.name)), command.name)
-    return build_refusal_reply(offer_secretariat(add_help_button(refusal), request.args.line), l10n)
 
 
 def report_error(error: Exception, request: Request, l10n: Localizer) -> Reply:

@@ -26,10 +26,10 @@ from bot.home.grammar import NOUNS, Verb, list_usable_routes
 from bot.reading.forms import read_as_form
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
-from bot.service.parser.message import prepare_message
+from bot.service.parser.message import Message
 from bot.service.parser.new_things import read_new_thing
 from bot.service.parser.pairs import begins_with_bot_term, index_translations, slice_words
-from bot.service.parser.sentences import read_sentence
+from bot.service.parser.sentences import read_as_sentence
 
 UNDO_WINDOW = timedelta(hours=1)
 """“undo” only finds updates and polls that were posted within this time."""
@@ -98,7 +98,7 @@ def _read_undo_vote(_: Args, line: Line) -> ParseResult:
 
 
 def _read_next_meeting(_: Args, line: Line) -> ParseResult:
-    return read_sentence(prepare_message("next meeting", line.ctx, line.fitter.registry))
+    return read_as_sentence(Message("next meeting", line.fitter))
 
 
 def _read_new_webhook(rest: Args, _: Line) -> Intent:

@@ -55,7 +55,8 @@ def offer_to_post_or_search(meaning: ParseResult, message: Message) -> ParseResu
     """Adds buttons to post the text as an update or to search for it, in case the guess is wrong."""
     ctx = message.ctx
     guess = message.guess
-    if not isinstance(ctx.request.source, Sent) or may_be_secret_ballot(meaning, ctx):
+    is_certain = isinstance(meaning, Intent) and meaning.is_certain
+    if is_certain or not isinstance(ctx.request.source, Sent) or may_be_secret_ballot(meaning, ctx):
         return meaning
     if isinstance(meaning, Reply):
         return add_alternatives(meaning, guess.build_update_buttons(), ctx.localizers)

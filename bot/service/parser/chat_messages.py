@@ -35,7 +35,7 @@ from bot.service.parser.alternatives import POSTING_COMMANDS
 from bot.service.parser.typed_lines import read_line
 from bot.sources import Deleted
 from bot.votes.choices import build_ballot_reader
-from bot.votes.reading.replies import find_answered_vote, is_ballot_pending, read_vote_or_poll_reply
+from bot.votes.reading.replies import find_answered_vote, is_ballot_pending, read_replied_choice
 from bot.votes.remarks import find_discussed_subject, find_message_place
 
 _MAX_BALLOT_WORDS = 5
@@ -134,8 +134,7 @@ def read_overheard(typed: str, ctx: Context, registry: Registry) -> ParseResult 
             return Intent("unsay", confirmed_args, is_certain=True)
         return _build_share_intent(typed, remark.subject)
     line = Line(typed, Fitter(ctx, registry))
-    ballot_or_poll_answer = None if line.is_question_or_remark else read_vote_or_poll_reply(typed, ctx)
-    if meaning := ballot_or_poll_answer or _read_ballot(line):
+    if meaning := read_replied_choice(typed, line) or _read_ballot(line):
         return meaning
     if not _is_empty(typed, ctx) and _is_remark(line):
         return _build_share_intent(typed, find_discussed_subject(ctx))

@@ -19,7 +19,8 @@ because the line `is_addressed`: it follows `/wg` or a mention of Plenary.
 from dataclasses import replace
 
 from bot.args import Args
-from bot.commands.fitting import ParseAttempt
+from bot.commands.command import Takes
+from bot.commands.fitting import FREE_TEXT_TYPES, ParseAttempt
 from bot.domain.policy import can_be_allowed
 from bot.home.listed_commands import is_in_use
 from bot.home.reading.guesses import offer_without_opening
@@ -30,8 +31,9 @@ from bot.reading.line import Line
 from bot.requests import Reply
 from bot.service.parser.alternatives import POSTING_COMMANDS, offer_literal_command
 from bot.service.parser.conversations import read_awaited_reply, read_in_conversation
+from bot.service.parser.faulty_commands import MIN_STATEMENT_WORDS
 from bot.service.parser.message import Message
-from bot.service.parser.sentences import MIN_STATEMENT_WORDS, keep_whole_text, read_sentence
+from bot.service.parser.sentences import keep_whole_text, read_as_sentence
 from bot.service.parser.short_answers import read_text_answer
 from bot.service.parser.unknown_commands import refuse_unknown_command
 from bot.views import Button
@@ -42,13 +44,14 @@ _MESSAGE_COMMANDS = ("announce", "contact", "item", "poll")
 """Commands whose texts are messages to people, which often sound like a request to Plenary."""
 
 
-def read_command_line(message: Message, match: ParseAttempt) -> ParseResult | None:
+def read_command_line(message: Message) -> ParseResult | None:
     """Returns the command, or a more likely meaning of the line.
 
-    Returns None if the line should be parsed as a sentence, such as a question to the bot.
+    Returns None if the line fits no command, or is a sentence such as a question to the bot.
     """
     line = message.line
-    if _fits_by_chance(line, match):
+    match = message.match
+    if match is None or _fits_by_chance(line, match):
         return None
     if _may_be_question_to_bot(line, match):
         return _propose_command(message, match) if _takes_precedence(message, match) else None
@@ -203,7 +206,7 @@ def _read_as_other_request(message: Message, match: ParseAttempt, literal: Inten
         has_rights = all(can_be_allowed(message.ctx.actor, action) for action in match.command.actions)
         is_usable = has_rights and match.command.is_offered(message.ctx.tx)
         return replace(literal, is_certain=False) if is_usable else refuse_unknown_command(message)
-    sentence_meaning = read_sentence(message, may_be_command=False)
+    sentence_meaning = read_as_sentence(message)
     if isinstance(sentence_meaning, Reply):
         return sentence_meaning
     if sentence_meaning.command == literal.command and not sentence_meaning.args:
@@ -263,3 +266,28 @@ def _keep_first_word(message: Message, match: ParseAttempt, literal: Intent) -> 
     if literal.command in POSTING_COMMANDS and is_lower_case:
         alternatives = offer_without_opening(message.line, group="", text=match.args.source)
     return replace(literal, args=args, alternatives=alternatives)
+
+
+def doubt_question(meaning: ParseResult, message: Message) -> ParseResult:
+    """Makes a command need confirmation if the line may only ask about it: “can I leave training”."""
+    if isinstance(meaning, Intent) and meaning.is_certain and _may_only_ask(meaning, message.line):
+        return replace(meaning, is_certain=False)
+    return meaning
+
+
+def _may_only_ask(intent: Intent, line: Line) -> bool:
+    """Whether a command that writes follows “can I” or the like, or has a question mark outside its texts."""
+    command = line.ctx.commands.get(intent.command)
+    if command is None or command.reads:
+        return False
+    if line.begins_with_request:
+        return True
+    if "?" not in line.text:
+        return False
+    values, _ = line.fitter.assign_words(command, intent.args)
+    texts = [
+        param
+        for param in command.params
+        if param.takes in (*FREE_TEXT_TYPES, Takes.LINK) and not param.options
+    ]
+    return not any("?" in values.get(param.name, "") for param in texts)

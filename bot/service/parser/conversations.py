@@ -7,12 +7,15 @@ to an update, it awaits a reply. The sender's next text is then proposed as that
 from bot.args import Args
 from bot.commands.context import Context
 from bot.commands.rich_text import convert_to_markdown
+from bot.domain.keys import Key, split_key
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
+from bot.domain.votes.stamps import format_stamped_number
 from bot.groups.cards.replies import REPLY_COMMAND
 from bot.meetings.reading import read_note
 from bot.reading.intents import Intent
 from bot.reading.line import Line
 from bot.views import Button
+from bot.votes.remarks import find_discussed_subject, find_discussed_vote
 
 
 def read_in_conversation(typed: str, line: Line) -> Intent | None:
@@ -46,3 +49,13 @@ def offer_awaited_reply(typed: str, ctx: Context) -> tuple[Button, ...]:
     if reply is None or len(text) > MAX_BUTTON_ARGUMENT_LENGTH:
         return ()
     return (ctx.button("Send as reply", REPLY_COMMAND, *reply.args.to_button()),)
+
+
+def read_in_thread(typed: str, ctx: Context) -> Intent | None:
+    """Reads a text that mentions Plenary as a comment under a vote, or as a reply under an update."""
+    if vote := find_discussed_vote(ctx):
+        return Intent("comment", Args.from_button(format_stamped_number(vote), typed), is_certain=True)
+    kind, number = split_key(find_discussed_subject(ctx))  # a key such as "update:12"
+    if kind == Key.UPDATE:
+        return Intent(REPLY_COMMAND, Args.from_button(number, typed), is_certain=True)
+    return None

@@ -30,13 +30,13 @@ from bot.requests import Reply
 from bot.service.parser.button_labels import find_no_update_button, list_questions, read_label
 from bot.service.parser.conversations import offer_awaited_reply, read_awaited_reply
 from bot.service.parser.last_questions import find_replied_card
+from bot.service.parser.message import Message
 from bot.views import Actions, Button, Card, Element, Strong, Style, Text
 from bot.votes.cards.proposals import propose_ballot, remind_to_press
 from bot.votes.choices import build_motion_reader
 from bot.votes.reading.ballots import find_asked_vote, list_lone_choices, read_asked_ballot
 
 _WORD_OR_EMOJI = re.compile(r"\w|[\U0001f000-\U0001ffff]")
-_MAX_THANKS_WORDS = 3
 _MAX_POLITE_WORDS = 4
 """How many polite words or emoji may surround a short answer."""
 _MAX_LABEL_WORDS = 8
@@ -84,24 +84,23 @@ def _are_addressees(line: Line, words: Sequence[str]) -> bool:
     return line.has_phrase("greeting") and line.vocabulary.words("everything").issuperset(words)
 
 
-def read_thanks(line: Line) -> Intent | None:
-    """Parses a few words that begin with thanks, name nothing and ask for nothing: “thanks, that helps”."""
-    first_word = line.folded_words[0] if line.folded_words else ""
-    # The beginning of a word is enough: “thank” for “thanks”.
-    is_thanks = any(
-        len(first_word) > 4 and word.startswith(first_word)
-        for word in line.ctx.list_spellings("verb", "thanks")
-    )
-    is_request = "?" in line.text or line.has_phrase("request")
-    if len(line.content_words) > _MAX_THANKS_WORDS:
+def read_quotation(message: Message) -> ParseResult | None:
+    """Parses a line that begins with “>”. It quotes somebody, so it is never a command."""
+    if not message.text.lstrip().startswith(">"):
         return None
-    names_something = line.groups or line.numbers or line.mentions_voting
-    return Intent("thanks", Args()) if is_thanks and not (names_something or is_request) else None
+    return read_text_answer(message.text, message.line) or message.guess.ask_for_meaning()
 
 
-def read_short_answer(line: Line) -> ParseResult | None:
-    """Parses a private line that is only the label of a button, a yes, a no or a choice in a vote."""
+def read_short_answer(message: Message) -> ParseResult | None:
+    """Parses a private line that is only the label of a button, a yes, a no or a choice in a vote.
+
+    A command stays one, unless it lacks all its arguments: “join” may be the *Join* button of a question.
+    """
+    line = message.line
     ctx = line.ctx
+    match = message.match
+    if match and (match.args.tokens or not match.command.params):
+        return None
     word_count = len(line.content_words)
     polite_word_count = len(line.words) - word_count
     is_long = word_count > _MAX_LABEL_WORDS or polite_word_count > _MAX_POLITE_WORDS

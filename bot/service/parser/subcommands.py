@@ -1,7 +1,7 @@
 """Catches lines after `/wg` whose second word is meant as a subcommand that does not exist.
 
-In `/wg announce list`, the word “list” fits the command as its text, and would be published. `typed_lines.py`
-runs this check on `meaning`, the other parsers' result. That is usually an `Intent`: a command with its
+In `/wg announce list`, the word “list” fits the command as its text, and would be published. This check
+revises `meaning`, a reader's result. That is usually an `Intent`: a command with its
 arguments, which gets a preview unless it `is_certain`.
 
 `attempt` is the line's words assigned to the parameters of the command that it begins with. `given_params`
@@ -35,26 +35,24 @@ _MAX_INSTRUCTION_WORDS = 3
 """Counted after the command's name."""
 
 
-def read_subcommand(meaning: ParseResult, message: Message) -> ParseResult | None:
-    """Returns a refusal or a preview in place of `meaning`, or None if `meaning` is fine.
+def catch_subcommand(meaning: ParseResult, message: Message) -> ParseResult:
+    """Returns a refusal or a preview in place of `meaning`, unless that is fine.
 
     This keeps `announce list` and `update pin 1` from being published.
     """
     line = message.line
     attempt = line.attempt
     if not (isinstance(meaning, Intent) and line.is_addressed and attempt) or line.ctx.request.is_edit:
-        return None
+        return meaning
     if meaning.command != attempt.command.name:
         # The parsers have chosen another command than the typed one. If the typed one only shows something,
         # the other needs confirmation: “unsubscribe training” need not mean leaving that group.
-        if attempt.command.reads and meaning.is_certain:
-            return replace(meaning, is_certain=False)
-        return None
+        return replace(meaning, is_certain=False) if attempt.command.reads else meaning
     if not _begins_with_bare_word(attempt.args):
-        return None
+        return meaning
     if meaning.args.tokens == attempt.args.tokens and _has_word_instead_of_subject(attempt, line):
         return refuse_unknown_command(message)
-    return _read_text(meaning, attempt, message) if _begins_text(attempt) else None
+    return _read_text(meaning, attempt, message) if _begins_text(attempt) else meaning
 
 
 def _begins_with_bare_word(args: Args) -> bool:
@@ -101,20 +99,20 @@ def _begins_text(attempt: ParseAttempt) -> bool:
     return attempt.values[first.name].startswith(attempt.args.tokens[0])
 
 
-def _read_text(meaning: Intent, attempt: ParseAttempt, message: Message) -> ParseResult | None:
-    """Handles a text whose first word may be a subcommand. Returns None if `meaning` can stay."""
+def _read_text(meaning: Intent, attempt: ParseAttempt, message: Message) -> ParseResult:
+    """Handles a text whose first word may be a subcommand."""
     line = message.line
     args = attempt.args
     if _has_needless_verb(attempt, line):
         intent_without_verb = read_new_thing(attempt.command, slice_words(args, 1), line)
         return offer_literal_command(intent_without_verb, message, attempt)
     if "?" in args.source:
-        return None
+        return meaning
     if _is_instruction(attempt, line):
         # The refusal keeps one button, which runs the line as it was typed.
         literal = offer_literal_command(meaning, message, attempt)
         return refuse_unknown_command(message, *literal.alternatives[:1])
-    return replace(meaning, is_certain=False) if meaning.is_certain and _is_doubtful(attempt, line) else None
+    return replace(meaning, is_certain=False) if _is_doubtful(attempt, line) else meaning
 
 
 def _has_needless_verb(attempt: ParseAttempt, line: Line) -> bool:

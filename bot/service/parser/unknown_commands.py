@@ -1,4 +1,4 @@
-"""Answers a line after `/wg` that is no command: with the nearest one by spelling, or else with the help.
+"""Answers a line that looks like a command but is none: with the nearest one by spelling, or the help.
 
 An *alias* is a command name from other bots, such as “standup”, and `DESTINATIONS` maps it to a command. A
 *noun* is a word such as “poll” in “poll close 3”. A *bot term* is a command's name, an alias or a noun.
@@ -15,8 +15,10 @@ from bot.commands.context import Context
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.home.aliases import DESTINATIONS, Alias
+from bot.home.cards.impossible import explain_impossible
 from bot.home.cards.unknown_commands import refuse_command, suggest_command
 from bot.home.listed_commands import is_in_use, is_listed
+from bot.reading.intents import ParseResult
 from bot.reading.line import Line
 from bot.requests import PROPOSE_LINE_COMMAND, TYPED_LINE_COMMAND, Reply
 from bot.service.parser.message import Message
@@ -32,7 +34,34 @@ _MIN_KNOWN_WORD_SIMILARITY = 0.92
 """
 
 
-def read_misspelt_command(message: Message) -> Reply | None:
+def read_unknown_command(message: Message) -> ParseResult | None:
+    """Answers a line that looks like a command but is none. Returns None if the guess may be shown.
+
+    After `/wg`, a wrong guess costs more trust than none.
+    """
+    line = message.line
+    guess = message.guess
+    if not line.looks_like_command:
+        return _suggest_spelling(message) if _is_unknown_word(message) else None
+    if guess.find_unknown_name():
+        return None
+    if suggestion := _suggest_spelling(message):
+        return suggestion
+    if not guess.is_too_weak_to_show:
+        # There is an explanation if the sender certainly wants something that Plenary cannot do for them. If
+        # there is a button for the guess instead (`has_offer`), `explanation` is None and the guess is shown.
+        explanation = explain_impossible(guess.certain_intention, message.text, message.ctx)
+        if explanation or guess.has_offer:
+            return explanation
+    return refuse_unknown_command(message)
+
+
+def _is_unknown_word(message: Message) -> bool:
+    """Whether the line is one word that means nothing to the classifier, such as “delgte”."""
+    return len(message.line.words) == 1 and not message.guess.probable_intention
+
+
+def _suggest_spelling(message: Message) -> Reply | None:
     """Suggests the most similar command or alias that the sender may use."""
     line = message.line
     ctx = line.ctx

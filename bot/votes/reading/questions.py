@@ -22,8 +22,13 @@ from bot.votes.reading.ballots import read_ballot
 _QUESTION_MARK_AFTER_TEXT = re.compile(r"\S\s?\?")
 
 
-def read_new_question(line: Line) -> Intent | None:
-    """Opens the form of a new vote. Returns None if the line is a ballot or only asks about a vote."""
+def read_new_vote(line: Line) -> Intent | None:
+    """Opens the form of a new vote, for “vote Buy a saw?” and for “start a vote on the fees”."""
+    return _read_question(line) or _read_topic(line)
+
+
+def _read_question(line: Line) -> Intent | None:
+    """Reads the question after “vote”. Returns None if the line is a ballot or only asks about a vote."""
     word, args = split_command(line.text)
     if not _QUESTION_MARK_AFTER_TEXT.search(args.source) or not _is_vote_command(word, line):
         return None
@@ -33,8 +38,8 @@ def read_new_question(line: Line) -> Intent | None:
     return read_motion(args, line)
 
 
-def read_request_for_vote(line: Line) -> Intent | None:
-    """Opens the form of a new vote for “start a vote on the fees”, with the line above it.
+def _read_topic(line: Line) -> Intent | None:
+    """Reads the topic after “a vote on”, and shows the line above the form.
 
     The words after “a vote” are seldom the question as it should be asked, so they only fill the form.
     """

@@ -19,9 +19,10 @@ from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
 from bot.reading.intents import Intent, ParseResult
+from bot.reading.line import Line
 from bot.votes.cards.proposals import propose_ballots
 from bot.votes.choices import build_ballot_reader
-from bot.votes.remarks import find_discussed_vote, find_replied_to_key
+from bot.votes.remarks import find_replied_to_key
 
 _THUMBS = {"+1": "👍", "-1": "👎", ":+1:": "👍", ":-1:": "👎"}
 _LETTERED_CHOICE = re.compile(r"\W*(\w{1,2})[.):]\s+(\S.*)", re.DOTALL)
@@ -66,8 +67,11 @@ def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context, reason: str
     return Intent("vote", args, is_certain=ctx.request.is_edit)
 
 
-def read_vote_or_poll_reply(typed: str, ctx: Context) -> ParseResult | None:
+def read_replied_choice(typed: str, line: Line) -> ParseResult | None:
     """Parses a reply to a vote or a poll. Returns None unless it is one choice and nothing else."""
+    ctx = line.ctx
+    if not ctx.request.answers or line.is_question_or_remark:
+        return None
     kind, number = find_replied_to_key(ctx)
     text = _THUMBS.get(typed.strip(), typed.strip())
     if kind == "poll":
@@ -77,14 +81,6 @@ def read_vote_or_poll_reply(typed: str, ctx: Context) -> ParseResult | None:
         return None
     choice = read_lone_choice(text, vote, ctx)
     return offer_ballots([(vote, choice)], ctx) if choice else None
-
-
-def read_comment(typed: str, ctx: Context) -> Intent | None:
-    """Returns the text as a comment if it is written under a vote, otherwise None."""
-    vote = find_discussed_vote(ctx)
-    if vote is None:
-        return None
-    return Intent("comment", Args.from_button(format_stamped_number(vote), typed), is_certain=True)
 
 
 def list_matching_choices(
