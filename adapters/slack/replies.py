@@ -174,9 +174,8 @@ class Replies:
 
         If the bot cannot post here, a hint replaces that message instead.
         """
-        if isinstance(reply.placement, Settles) or (
-            press.is_ephemeral and not isinstance(reply.placement, Beside)
-        ):
+        is_kept = isinstance(reply.placement, Beside)
+        if isinstance(reply.placement, Settles) or (press.is_ephemeral and not is_kept):
             reply_or_hint = await self.add_invite_hint(reply, press.request)
             await self._replace_pressed(press.response_url, reply_or_hint, press.request)
 

@@ -22,7 +22,6 @@ from urllib.parse import quote, urlsplit
 
 from jinja2 import Environment
 from jinja2.filters import do_mark_safe
-from markupsafe import Markup
 
 from adapters.chat import ranking
 from adapters.chat.form_values import build_hidden_fields, is_folded
@@ -355,12 +354,13 @@ class Renderer:
 
     def buttons(self, buttons: Iterable[views.Button], style: str = "") -> str:
         """Renders buttons that the core has chosen, each on its own. `style` applies to all of them."""
-        return Markup("").join(
+        parts = (
             self._call_macro("link_button", label=button.label, url=self._find_url(button), style=style)
             if button.page
             else self.button(button.label, button.command, *button.args, style=style)
             for button in buttons
         )
+        return do_mark_safe("".join(parts))  # the macros have escaped each part
 
     def upload_button(self, subject: str, style: str = "") -> str:
         """Renders *Add a file* for a subject such as "update:12", unless the reader would be refused."""

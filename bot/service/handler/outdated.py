@@ -29,9 +29,8 @@ def build_outdated_refusal() -> Refusal:
 def build_outdated_reply(ctx: Context) -> Reply:
     """Returns the refusal, with the texts that the form or the button has sent."""
     reply = build_refusal_reply(build_outdated_refusal(), ctx.l10n)
-    if isinstance(
-        ctx.request.source, OpenedLink
-    ):  # anybody can write a link, so its texts are not the reader's
+    # Anybody can write a link, so its texts are not the reader's.
+    if isinstance(ctx.request.source, OpenedLink):
         return reply
     args = ctx.request.args
     values = args.by_name if ctx.in_chat else args.named  # a page shows a refused form's fields itself

@@ -30,9 +30,8 @@ def place_reply(reply: Reply, request: Request, command: Command | None, line: s
 
 def _place_after_typing(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
     """Makes the reply a new message. After a typed “yes”, the question before it also loses its buttons."""
-    if request.from_step and (
-        isinstance(reply.placement, Replaces) or _completes_step(reply, request, command)
-    ):
+    asks_to_replace = isinstance(reply.placement, Replaces)
+    if request.from_step and (asks_to_replace or _completes_step(reply, request, command)):
         reply = replace(reply, closes=(request.command, *request.args.to_button()))
     reply = _adapt_to_text(reply, request, line)
     return _mark_step(reply) if request.awaits_answer else reply
