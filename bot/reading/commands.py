@@ -34,7 +34,8 @@ _MAX_WORD_LENGTH = 20
 def read_command(line: Line) -> ParseAttempt | None:
     """Returns the line as a command if every word fits, otherwise None.
 
-    Polite words around the command and one wrong letter in its name are ignored.
+    Polite words around the command are ignored. So is one wrong letter in its name, unless the command would
+    then store a text that any sentence fits.
     """
     stripped_text = strip_courtesy(line)
     for text in dict.fromkeys((line.text, stripped_text)):

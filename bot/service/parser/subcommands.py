@@ -1,8 +1,8 @@
 """Catches lines after `/wg` whose second word is meant as a subcommand that does not exist.
 
-In `/wg announce list`, the word “list” fits the command as its text, and would be published. This check
-revises `meaning`, a reader's result. That is usually an `Intent`: a command with its
-arguments, which gets a preview unless it `is_certain`.
+In `/wg announce list`, the word “list” fits the command as its text, although nobody wants to announce it.
+This check revises `meaning`, a reader's result. That is usually an `Intent`: a command with its arguments,
+which gets a preview unless it `is_certain`.
 
 `attempt` is the line's words assigned to the parameters of the command that it begins with. `given_params`
 have a value, and `invalid_params` have one that does not fit. A *verb* is a word such as “list”, “add” or
@@ -38,7 +38,7 @@ _MAX_INSTRUCTION_WORDS = 3
 def catch_subcommand(meaning: ParseResult, message: Message) -> ParseResult:
     """Returns a refusal or a preview in place of `meaning`, unless that is fine.
 
-    This keeps `announce list` and `update pin 1` from being published.
+    Without this check, `update pin 1` would be published.
     """
     line = message.line
     attempt = line.attempt

@@ -46,7 +46,7 @@ def _doubt_poll(meaning: ParseResult, message: Message) -> ParseResult:
 REVISERS: tuple[Reviser, ...] = (
     doubt_question,  # “leave training?” needs confirmation
     offer_to_post_or_search,  # whatever is uncertain gets buttons for its other meanings
-    catch_subcommand,  # “announce list” must not announce “list”
+    catch_subcommand,  # “update pin 1” must not post “pin 1”
     _doubt_poll,  # a new poll needs confirmation, unless its line can mean nothing else
 )
 

@@ -1,7 +1,7 @@
 """Asks a member to confirm a ballot that was guessed from their message.
 
-Free text such as “yes” never casts a ballot. The member must press a button or type the command. In a
-`personal` vote, a member votes for themselves.
+A bare “yes” never casts a ballot. The member must press a button, or name the vote after `/wg` or a mention.
+In a `personal` vote, a member votes for themselves.
 
 A choice is a short text of option keys, such as "yes" or "c>a". Buttons carry the vote's number with its
 stamp, a random code that keeps them from being used for another vote with the same number.

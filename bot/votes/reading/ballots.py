@@ -49,7 +49,7 @@ _TOPIC_OFFSETS = range(-2, 4)
 def read_ballot(line: Line) -> ParseResult | None:
     """Parses a ballot whose vote is clear, and whose other words all belong to one choice.
 
-    It is only cast at once if the line has the vote's number and is addressed to Plenary.
+    It is only cast at once if the line has the vote's number and follows `/wg` or a mention.
     """
     # A non-decimal number is a character such as “½”.
     if line.is_question_or_remark or line.has_non_decimal_number or "?" in line.text or _begins_a_text(line):
