@@ -24,6 +24,7 @@ from bot.commands.periods import format_period, split_period
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.urls import complete_url
 from bot.commands.values import read_period
+from bot.domain.date_grammar import FROM_NOW_WORDS
 from bot.domain.dates import find_dates, shorten_units
 from bot.domain.groups.calls import DEFAULT_CALL_LENGTH, Call
 from bot.domain.instants import (
@@ -45,12 +46,16 @@ from bot.domain.rhythm_grammar import (
     starts_with_end_clause,
 )
 from bot.domain.rhythms import Rhythm, fit_rhythm
+from bot.domain.spelling import fold_text
 from bot.domain.typed_words import split_normalised
 from bot.domain.zones import find_abbreviated_zones, is_iana_zone
 from bot.groups.cards.call_series import label_rhythm
 
 _HOUR_PATTERN = re.compile(r"\d:\d\d|^\D+\d+ ?(?:h|min)")
 """Matches a time of day (“15:00”) or a time from now (“in 2h”), but not “15h”, which could be either."""
+_TIME_OF_DAY = re.compile(r"\d[:h]\d\d|\dh\b|[ap]m$|^\d\d?$", re.IGNORECASE)
+"""Finds the last word of a time: “15:00”, “15h30”, “15h”, “3pm”, or “10” in “at 10”."""
+_MAX_DATE_WORDS = 20
 _DAY = timedelta(days=1)
 _CALL_RHYTHMS = tuple(rhythm for rhythm in Rhythm if rhythm is not Rhythm.WEEKDAYS)
 
@@ -153,9 +158,13 @@ def _read_repetition(ctx: Context) -> Repetition | None:
 
 
 def _has_last_day(ctx: Context) -> bool:
-    """Whether “until” follows the start, without the hour of the call's end: “11:00 until 18 December”."""
-    start_words = split_normalised(split_period(ctx.raw_values.get("date", "")).start)
-    return not ctx.l10n.vocabulary.words("rhythm until").isdisjoint(start_words[1:])
+    """Whether the start goes on to say when a series ends: “11:00 until 18 December”, “11:00 for 6 weeks”."""
+    words = split_period(ctx.raw_values.get("date", "")).start.split()[:_MAX_DATE_WORDS]
+    return any(
+        starts_with_end_clause(" ".join(words[index:]), ctx.l10n.vocabulary)
+        for index in range(1, len(words))
+        if _TIME_OF_DAY.search(words[index - 1]) and fold_text(words[index]) not in FROM_NOW_WORDS
+    )
 
 
 def _add_form_button(ctx: Context, refusal: Refusal) -> Refusal:
@@ -168,18 +177,38 @@ def _build_form_args(ctx: Context) -> tuple[str, ...]:
     return Args.from_names({**ctx.raw_values, OPEN_FORM_FIELD: "yes"}).to_button()
 
 
-def ask_about_topic(ctx: Context) -> None:
-    """Refuses a typed topic without quotation marks that may say how the call repeats: “Weekly review”."""
+def ask_about_details(ctx: Context) -> None:
+    """Refuses a typed topic or location without quotation marks that may say when the call takes place."""
     args = ctx.request.args
+    if not args.line:
+        return
+    quoted = {token for index, token in enumerate(args.tokens) if args.is_quoted(index)}
     topic = ctx.text("topic")
-    is_quoted = any(token == topic and args.is_quoted(index) for index, token in enumerate(args.tokens))
-    if args.line and not is_quoted and _may_describe_repetition(ctx, topic):
+    if topic not in quoted and _may_describe_repetition(ctx, topic):  # “Weekly review”
         refusal = Refusal("Is this a recurring call? Its topic contains the words “{words}”.", words=topic)
         raise _add_form_button(ctx, refusal)
+    for text in (topic, ctx.text("place")):
+        if text not in quoted and (words := _find_time_limit(ctx, text)):
+            refusal = Refusal("“{words}” was not recognised.", words=words)
+            raise refusal.offer("Schedule a call", "call", *_build_form_args(ctx))
+
+
+def _find_time_limit(ctx: Context, text: str) -> str:
+    """Returns the end of a text such as “The Old Mill until 11:00” or “Boathouse from 3 October”, or ""."""
+    vocabulary = ctx.l10n.vocabulary
+    words = text.split()
+    for index in range(len(words))[-_MAX_DATE_WORDS:]:
+        parts = set(split_normalised(words[index]))  # « jusqu’à » has two
+        rest = " ".join(words[index + 1 :])
+        if parts & vocabulary.words("rhythm until"):
+            return " ".join(words[index:])
+        if parts & vocabulary.words("rhythm since") and _find_dates(ctx, rest):
+            return " ".join(words[index:])
+    return ""
 
 
 def _may_describe_repetition(ctx: Context, topic: str) -> bool:
-    """Whether the topic names a rhythm, begins with a word such as “every”, or may end or start a series."""
+    """Whether the topic names a rhythm, begins with a word such as “every”, or may end a series."""
     vocabulary = ctx.l10n.vocabulary
     words = split_normalised(topic)
     if not words:
@@ -187,8 +216,7 @@ def _may_describe_repetition(ctx: Context, topic: str) -> bool:
     # `mask_phrases` replaces the words of each matching phrase with None.
     if find_rhythm_spans(topic, vocabulary) or vocabulary.mask_phrases("rhythm every", words)[0] is None:
         return True
-    is_limit = starts_with_end_clause(topic, vocabulary) or words[0] in vocabulary.words("rhythm since")
-    return is_limit and bool(ctx.text("repeat"))
+    return starts_with_end_clause(topic, vocabulary) and bool(ctx.text("repeat"))
 
 
 def _complete_date_text(ctx: Context, repetition: Repetition, before: Call | None) -> str:
@@ -227,8 +255,11 @@ def _is_bare_time_of_day(ctx: Context, date_text: str, first_day: date) -> bool:
 
 def _read_on_day(ctx: Context, date_text: str, day: date) -> tuple[str, ...]:
     """Returns the ISO timestamps that the text's start time can mean, with `day` written in front of it."""
-    line = f"{day} {split_period(date_text).start}"
-    return find_dates(line, ctx.now, ctx.member.zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
+    return _find_dates(ctx, f"{day} {split_period(date_text).start}")
+
+
+def _find_dates(ctx: Context, text: str) -> tuple[str, ...]:
+    return find_dates(text, ctx.now, ctx.member.zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
 
 
 def _read_time(ctx: Context, before: Call | None) -> CallTime:

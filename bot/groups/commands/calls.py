@@ -50,7 +50,7 @@ from bot.groups.call_times import (
     REPEAT_PARAM,
     TOPIC_PARAM,
     CallTime,
-    ask_about_topic,
+    ask_about_details,
     pin_call_time,
     prepare_call_inputs,
     read_call_time,
@@ -160,7 +160,7 @@ def schedule_call(ctx: Context) -> Reply:
     is_button_without_venue = ctx.request.args.pressed and not (ctx.text("link") or ctx.text("place"))
     if group is None or time is None or is_button_without_venue:
         return Reply(open_form(ctx, ctx.raw_values))
-    ask_about_topic(ctx)  # a topic such as “Weekly review” may mean that the call repeats
+    ask_about_details(ctx)
     return _add_or_update_call(ctx, group, time, read_call_details(ctx, CallDetails()))
 
 
