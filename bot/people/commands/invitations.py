@@ -14,8 +14,10 @@ from bot.args import Args
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import ORGANISATION_PARAM, PERSON_PARAM, suggest_example
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
+from bot.domain.groups.groups import find_group
 from bot.domain.keys import Key
 from bot.domain.people.mail import check_email_address, split_name_and_email
 from bot.domain.people.names import is_same_name
@@ -270,4 +272,22 @@ def _read_name_and_address(ctx: Context, text: str) -> tuple[str, str]:
             "“{words}” was not recognised.", words=after.strip(" >)],"), remedy=suggest_example(ctx)
         )
     unquoted_name = " ".join(Args.from_text(name).tokens)
+    _refuse_sentence(ctx, unquoted_name)
     return unquoted_name, email
+
+
+def _refuse_sentence(ctx: Context, name: str) -> None:
+    """Refuses typed words such as “Kim to the meeting”, which would add a member of that name.
+
+    “Maria de la Cruz” passes, because it ends with a capital letter and not with the name of a group.
+    """
+    args = ctx.request.args
+    if not args.line or name in args.tokens:  # it is one word, or in quotation marks
+        return
+    words = name.split()
+    small_words = ctx.l10n.vocabulary.words("small", "personal")
+    start = next((index for index, word in enumerate(words[:-1]) if word in small_words), None)
+    if start is not None and (words[-1].islower() or find_group(words[-1:], ctx.tx.groups.all()).group):
+        refusal = Refusal("“{words}” was not recognised.", words=" ".join(words[start:]))
+        form_args = Args.from_names({**ctx.raw_values, OPEN_FORM_FIELD: "yes"})
+        raise refusal.offer("Invite a person", ctx.command.name, *form_args.to_button())
