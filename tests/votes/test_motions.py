@@ -69,6 +69,14 @@ def test_the_preview_in_a_chat_begins_with_the_question_and_says_who_decides(led
     assert "is open until" in read(led_group.presses("Ana", preview, "Open voting"))
 
 
+def test_the_details_of_a_draft_lead_its_mover_to_the_preview(led_group: Office) -> None:
+    led_group.chats("Ana", "motion training Adopt the map?")
+
+    preview = led_group.presses("Ana", led_group.chats("Ana", "vote show 1"), "View draft")
+
+    assert preview.buttons[0].label == "Open voting"
+
+
 def test_a_question_that_is_sent_twice_is_one_draft(led_group: Office) -> None:
     first, second = (led_group.chats("Ana", "motion training Adopt the route?") for _ in range(2))
     assert first == second
