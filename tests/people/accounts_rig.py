@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
 
+from bot import sources
 from bot.args import Args, split_command
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Member, Platform
@@ -80,7 +81,13 @@ class Account:
         here = ConversationKey(self.key.platform, self.key.tenant, f"D{self.key.user}", personal=True)
         hints = Hints(name=self.name, mail=self.mail)
         request = Request(
-            f"request-{next(_NUMBERS)}", self.key, here, command, args, hints=hints, source=Sent(is_addressed)
+            f"request-{next(_NUMBERS)}",
+            self.key,
+            here,
+            command,
+            args,
+            hints=hints,
+            source=sources.Sent(is_addressed),
         )
         return as_card(self.community.replies(request).view)
 

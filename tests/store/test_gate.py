@@ -142,4 +142,5 @@ def test_only_reviewed_modules_let_people_into_groups() -> None:
         "bot/groups/roles.py",
         "bot/people/merging.py",
         "bot/people/organisation_import.py",
+        "bot/service/removals.py",
     }

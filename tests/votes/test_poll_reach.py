@@ -164,7 +164,7 @@ def test_an_email_has_the_answers_and_the_invited_get_none(tmp_path: Path) -> No
     with MailOffice(tmp_path) as office:
         office.member("clerk", "secretary")
         office.reader("ana")
-        office.does("clerk", "invite Ivy Chen ivy@example.org Blue Ridge Relief")
+        office.does("clerk", "invite “Blue Ridge Relief” Ivy Chen ivy@example.org")
         assert office.waits("ivy")
 
         question = office.asks("clerk", *split_command(TO_ALL))

@@ -92,15 +92,11 @@ def read_quotation(message: Message) -> ParseResult | None:
 
 
 def read_short_answer(message: Message) -> ParseResult | None:
-    """Parses a private line that is only the label of a button, a yes, a no or a choice in a vote.
-
-    A command stays one, unless it lacks all its arguments: “join” may be the *Join* button of a question.
-    """
+    """Parses a private line that is only the label of a button, a yes, a no or a choice in a vote."""
+    if _is_command(message):
+        return None
     line = message.line
     ctx = line.ctx
-    match = message.match
-    if match and (match.args.tokens or not match.command.params):
-        return None
     word_count = len(line.content_words)
     polite_word_count = len(line.words) - word_count
     is_long = word_count > _MAX_LABEL_WORDS or polite_word_count > _MAX_POLITE_WORDS
@@ -118,6 +114,19 @@ def read_short_answer(message: Message) -> ParseResult | None:
     if question.proposed or question.vote:
         return _ask_which_question(line)
     return read_awaited_reply(line.text, ctx) or _ask_which_question(line)
+
+
+def _is_command(message: Message) -> bool:
+    """Whether the line is a complete command, or the bare name of one.
+
+    While a proposal awaits its answer, a bare “join” may mean its *Join* button instead.
+    """
+    match = message.match
+    if match is None:
+        return False
+    is_complete = bool(match.args.tokens) or not match.command.params
+    is_bare_name = len(message.text.split()) == len(message.line.words) == 1
+    return is_complete or (is_bare_name and not message.ctx.last_question.awaits_confirmation)
 
 
 def _find_yes_or_no(line: Line) -> str:

@@ -387,6 +387,8 @@ def test_a_page_that_is_rendered_again_without_refused_buttons_is_not_kept_twice
     noted(site)
     send_round(site)
     ana = site.member(AUTHOR)
+    call = site.run(lambda tx: expect(tx.minutes.get(int(address(site).rpartition("/")[2]))).calls[-1])
+    ana.says(f"object {call} “The list is due in May.”")
     render_html = Site.render_html
     in_memory: WeakSet[Rendered] = WeakSet()
 
@@ -401,8 +403,8 @@ def test_a_page_that_is_rendered_again_without_refused_buttons_is_not_kept_twice
 
     buttons = list_buttons(ana.get(address(site)))
 
-    assert "Object" in buttons
-    assert "Withdraw objection" not in buttons
+    assert "Withdraw objection" in buttons
+    assert "Object" not in buttons
     assert render.call_count == 2
 
 
