@@ -197,7 +197,7 @@ def _find_time_limit(ctx: Context, text: str) -> str:
     """Returns the end of a text such as “The Old Mill until 11:00” or “Boathouse from 3 October”, or ""."""
     vocabulary = ctx.l10n.vocabulary
     words = text.split()
-    for index in range(len(words))[-_MAX_DATE_WORDS:]:
+    for index in range(max(len(words) - _MAX_DATE_WORDS, 0), len(words)):
         parts = set(split_normalised(words[index]))  # « jusqu’à » has two
         rest = " ".join(words[index + 1 :])
         if parts & vocabulary.words("rhythm until"):
@@ -316,6 +316,8 @@ def _read_changed_start(ctx: Context, text: str, before: Call) -> datetime:
 
     An unchanged start may be in the past, so that a running call can be extended.
     """
+    if _has_last_day(ctx):
+        raise Refusal("“{words}” is not a valid date or time.", words=ctx.raw_values["date"])
     zone = ctx.member.zone
     if text == format_local_time(before.starts_at, zone):
         return before.starts_at
