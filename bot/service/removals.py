@@ -146,8 +146,8 @@ def _leave_seat(tx: Transaction, removal: Removal, _l10n: Localizer) -> None:
 
 
 def _leave_office(tx: Transaction, removal: Removal, _l10n: Localizer) -> None:
-    """The last secretary stays, because nobody else could appoint their successor again."""
-    tx.people.remove_roles(removal.number)
+    """This may leave no secretary. The operator then invites the successor again."""
+    tx.people.delete_roles(removal.number)
     tx.removals.note(removal)  # a later restore must not take an office that was given back
 
 

@@ -89,6 +89,11 @@ def is_ben_lead(tx: Transaction) -> bool:
     return Role.LEAD in {membership.role for membership in tx.memberships.of_member(find_id(tx, "Ben"))}
 
 
+def hand_over_to_ana(club: Makers) -> None:
+    club.does(*APPOINT_ANA)
+    club.does("Ana", "end offices Sam")
+
+
 def wait(club: Makers) -> None:
     club.now += timedelta(hours=1)
 
@@ -188,6 +193,7 @@ CASES = {
     "office, for the second time": Case(
         "end offices", (APPOINT_ANA, DISMISS_ANA, APPOINT_ANA, wait), DISMISS_ANA, is_secretary("Ana")
     ),
+    "office, of the only secretary": Case("end offices", (), hand_over_to_ana, is_secretary("Sam")),
     "webhook": Case(
         "tools",
         (lambda club: club.do(lambda tx: tx.webhooks.add("https://tools.example.org/", (), "", 1)),),
