@@ -14,7 +14,7 @@ from bot.domain.meetings.attendance import Mark, Presence
 from store.schema.meetings import marks, sessions
 from store.statements.queries import read_row
 from store.statements.sql import Sql
-from store.statements.subject import Subject
+from store.statements.subject import Subject, cached_read
 
 
 class Attendance(Subject):
@@ -43,8 +43,11 @@ class Attendance(Subject):
 
         With `before`, it returns only those made before that time.
         """
-        rows = self._sql.rows(_select_marks, meeting=meeting_id)
-        return [read_row(Mark, row) for row in rows if before is None or row.at < before]
+        return [mark for mark in self._list_marks(meeting_id) if before is None or mark.at < before]
+
+    @cached_read
+    def _list_marks(self, meeting_id: int) -> Sequence[Mark]:
+        return [read_row(Mark, row) for row in self._sql.rows(_select_marks, meeting=meeting_id)]
 
     def delete_after_first(self, meeting_id: int, count: int) -> None:
         """Deletes all of a meeting's marks except the first `count`.
