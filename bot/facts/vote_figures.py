@@ -40,7 +40,10 @@ def count_choices(tx: Transaction, vote: Vote) -> ChoiceCounts:
 
 def calculate_figures(tx: Transaction, vote: Vote) -> Figures:
     """Counts the ballots that are stored now, and returns the figures of the result."""
-    return _count_figures(vote.rule, tuple(count_choices(tx, vote).items()), find_circumstances(tx, vote))
+    # Counting those present reads the whole attendance of the meeting, and most rules do not need it.
+    present = _count_present(tx, vote) if _depends_on_presence(vote.rule) else 0
+    circumstances = _read_circumstances(tx, vote, present)
+    return _count_figures(vote.rule, tuple(count_choices(tx, vote).items()), circumstances)
 
 
 @lru_cache(16)
@@ -83,12 +86,16 @@ def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
 
 def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
     """Returns what a count depends on besides the rule and the choices."""
+    return _read_circumstances(tx, vote, _count_present(tx, vote))
+
+
+def _read_circumstances(tx: Transaction, vote: Vote, present: int) -> Circumstances:
     # The random numbers that break a tie, once they have been drawn.
     draw = tx.vote_history.find_draw_numbers(vote.id)
     return Circumstances(
         recused=len(tx.ballots.list_recused_units(vote.id)),
         merged=len(tx.vote_history.read_merged_places(vote.id).removed),
-        present=_count_present(tx, vote),
+        present=present,
         draw_numbers=draw.numbers if draw else (),
         withdrawals=find_withdrawals(tx, vote),
     )
@@ -100,6 +107,10 @@ def find_withdrawals(tx: Transaction, vote: Vote) -> Withdrawals:
     return read_withdrawals(steps)
 
 
+def _depends_on_presence(rule: Rule) -> bool:
+    return rule.quorum.of is QuorumOf.PRESENT or rule.threshold.base is Base.PRESENT
+
+
 def _count_present(tx: Transaction, vote: Vote) -> int:
     """Counts the units on the roll that were at the meeting before the close, except the excluded ones.
 
@@ -107,8 +118,7 @@ def _count_present(tx: Transaction, vote: Vote) -> int:
     """
     if vote.meeting_id is None:
         return 0
-    depends_on_presence = vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT
-    if depends_on_presence and vote.closed_at:
+    if _depends_on_presence(vote.rule) and vote.closed_at:
         # A closed vote keeps the number that was logged when it closed.
         for event in tx.log.list_since(vote.closed_at, VOTE_CLOSED_EVENT):
             if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
