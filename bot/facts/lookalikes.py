@@ -6,9 +6,7 @@ they are one person: couples share addresses, and the administrator of a workspa
 choose themselves does not end it.
 """
 
-from collections import defaultdict
 from dataclasses import dataclass
-from itertools import combinations
 
 from bot.domain.keys import Key
 from bot.domain.people.names import is_same_name, split_full_name
@@ -44,12 +42,7 @@ def has_account(tx: Transaction, member: Member) -> bool:
 
 def list_pairs(tx: Transaction) -> list[Pair]:
     """Returns all pairs that are not settled, sorted by their newcomer."""
-    ids_by_likeness: defaultdict[object, list[int]] = defaultdict(list)
-    for member_id, name, address in tx.people.list_names_and_addresses():
-        for likeness in filter(None, (split_full_name(name), address)):
-            ids_by_likeness[likeness].append(member_id)
-    id_pairs = {pair for ids in ids_by_likeness.values() for pair in combinations(ids, 2)}
-    id_pairs |= tx.people.list_remembered_pairs()
+    id_pairs = tx.people.list_alike_pairs() | tx.people.list_remembered_pairs()
     member_ids = {member_id for pair in id_pairs for member_id in pair}
     members = {member.id: member for member in tx.people.list_by_ids(member_ids)}
     pairs = (find_pair(tx, members[one], members[other]) for one, other in id_pairs)
