@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from bot.args import Args
 from bot.commands.proposals import OPEN_FORM_FIELD
@@ -25,13 +26,24 @@ from bot.votes.room import ASK_ALL_COMMAND
 from bot.votes.switching import find_switch_obstacle
 
 
-def list_draft_buttons(
+class DraftOffer(NamedTuple):
+    buttons: list[Button]
+    """They open the vote, put the draft on an agenda, or change the draft."""
+    opening_note: Text | None
+    """Why the draft cannot be opened now, or who will open it. None if the actor has the button."""
+
+
+def build_draft_offer(
     tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer, *, is_agenda_first: bool = False
-) -> list[Button]:
-    """Returns the buttons that open the vote, put the draft on an agenda, or change the draft."""
+) -> DraftOffer:
     number = str(vote.id)
     opening_offer = offer_opening(tx, actor, vote, l10n)
-    buttons = [opening_offer] if isinstance(opening_offer, Button) else []
+    if isinstance(opening_offer, Button):
+        buttons = [opening_offer]
+        opening_note = None
+    else:
+        buttons = []
+        opening_note = opening_offer or drafts.render_who_opens(tx, vote, l10n)
     if may_add_to_agenda(tx, actor, vote):
         hand_in = l10n.button("Add vote to agenda", "hand in", number)
         buttons = put_first(hand_in, buttons) if is_agenda_first else [*buttons, hand_in]
@@ -43,7 +55,7 @@ def list_draft_buttons(
         buttons.append(l10n.button("Edit", "redraft", number, form=True))
     if is_for_those_present(tx, vote):
         buttons.append(l10n.button("Ask all members instead", ASK_ALL_COMMAND, number))
-    return buttons
+    return DraftOffer(buttons, opening_note)
 
 
 def put_first(first: Button, others: Sequence[Button]) -> list[Button]:
@@ -64,14 +76,6 @@ def offer_opening(tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer) ->
     if vote.opens_at and vote.opens_at > tx.now and is_step_automatic(tx, Routine.OPEN, vote.id):
         return drafts.render_who_opens(tx, vote, l10n)
     return l10n.button("Open voting", "open", str(vote.id), style=Style.PRIMARY)
-
-
-def render_opening_note(tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer) -> Text | None:
-    """Says why the draft cannot be opened now, or who will open it. None if the actor has the button."""
-    opening_offer = offer_opening(tx, actor, vote, l10n)
-    if isinstance(opening_offer, Button):
-        return None
-    return opening_offer or drafts.render_who_opens(tx, vote, l10n)
 
 
 def may_add_to_agenda(tx: Transaction, actor: Actor, vote: Vote) -> bool:

@@ -41,7 +41,7 @@ from bot.votes.cards import drafts
 from bot.votes.cards.channel_people import ADD_PEOPLE_COMMAND, render_non_member_count
 from bot.votes.cards.questions import is_for_whole_club, name_question
 from bot.votes.cards.version_files import render_public_file_warning
-from bot.votes.draft_buttons import list_draft_buttons, put_first, render_opening_note
+from bot.votes.draft_buttons import build_draft_offer, put_first
 from bot.votes.early_deadlines import build_too_soon_refusal
 from bot.votes.endorsements import add_endorsement
 from bot.votes.lookup import can_be_added_to_agenda, is_private_draft, may_change_draft
@@ -164,7 +164,9 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile, *, notices: Sequen
     number = str(vote.id)
     units = build_roll(tx, vote, fit_profile(tx, vote, profile))
     units_without_voter = list_units_without_voter(tx, vote, units)
-    buttons = list_draft_buttons(tx, ctx.actor, vote, l10n, is_agenda_first=_is_prepared_ahead(ctx, vote))
+    buttons, opening_note = build_draft_offer(
+        tx, ctx.actor, vote, l10n, is_agenda_first=_is_prepared_ahead(ctx, vote)
+    )
     missing_people_note, add_people_button = _offer_missing_people(ctx, vote)
     if add_people_button:
         buttons = put_first(add_people_button, buttons)
@@ -176,7 +178,6 @@ def preview_draft(ctx: Context, vote: Vote, profile: Profile, *, notices: Sequen
     if not is_minimal:
         buttons.append(ctx.button("Save draft", "drafts"))
         buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
-    opening_note = render_opening_note(tx, ctx.actor, vote, l10n)
     # The reach is who would get a message about the vote, and who cannot be reached.
     reach_note = render_draft_reach(ctx, vote, units, is_short=is_minimal)
     notes = (reach_note, *_render_file_notes(ctx, vote), missing_people_note, opening_note)

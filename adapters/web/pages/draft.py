@@ -28,7 +28,7 @@ from bot.votes.cards.rule_descriptions import (
     describe_straw_poll,
 )
 from bot.votes.cards.version_files import render_public_file_warning
-from bot.votes.draft_buttons import list_draft_buttons, render_opening_note
+from bot.votes.draft_buttons import build_draft_offer
 from bot.votes.lookup import may_change_draft
 from bot.votes.missing_file import render_missing_file_warning
 from bot.votes.reach import render_draft_reach
@@ -71,7 +71,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
     # The voter list. Its entries are called units, and are usually organisations.
     eligible_voters = build_roll(tx, vote, fit_profile(tx, vote, profile))
     group = tx.groups.get(vote.group_id)
-    opening_note = render_opening_note(tx, reader, vote, l10n)
+    buttons, opening_note = build_draft_offer(tx, reader, vote, l10n)
     has_public_board = site.board_visibility == "public"
     missing_file = render_missing_file_warning(tx, reader, vote, l10n, has_public_board=has_public_board)
     units_without_voter = list_units_without_voter(tx, vote, eligible_voters)
@@ -105,7 +105,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
         "remarks": [part for part in remarks if not _is_warning(part)],
         "opening_note": opening_note,
         "reach": None if opening_note else render_draft_reach(opener, vote, eligible_voters),
-        "buttons": list_draft_buttons(tx, reader, vote, l10n),
+        "buttons": buttons,
     }
 
 
