@@ -7,6 +7,7 @@ import pytest
 
 from bot.args import Args, split_command
 from bot.views import Card, Form
+from tests.crowd.screens import read_view
 from tests.rigs.office import HOME, Office, add_person, as_card, list_commands
 from tests.rigs.timely import Timely
 from tests.store.scene import branch
@@ -188,3 +189,13 @@ def test_a_secretary_who_ends_their_own_membership_is_not_led_to_the_list(direct
     answer = directory.chats("second", directory.chats("second", f"end membership {HOME}").buttons[0])
 
     assert (answer.title, list_commands(answer)) == (f"{HOME} is no longer a member", set())
+
+
+@pytest.mark.parametrize(("count", "has_menu"), [(100, True), (101, False), (130, False)])
+def test_a_long_directory_says_how_many_it_leaves_out(directory: Timely, count: int, has_menu: bool) -> None:
+    directory.do(lambda tx: [tx.organisations.add(f"Aid {n}", "ngo", votes=True) for n in range(count - 1)])
+
+    card = directory.chats("ana", "people")
+
+    assert f"{count - 5} more" in read_view(card)
+    assert any(button.label == "Aid 50" for button in card.buttons) is has_menu

@@ -10,6 +10,7 @@ newcomer has named it and the secretariat has not added it. `find_by_name` finds
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import islice
 
 from bot.commands.command import Effect, Param, StoredValues, Takes
 from bot.commands.context import Context
@@ -20,10 +21,9 @@ from bot.domain.community import OrganisationRow
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.people.organisations import Organisation, check_organisation_name
-from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
-from bot.facts.directory import Entry, read_entry, search_directory
+from bot.facts.directory import Hit, read_entry, search_directory
 from bot.facts.organisations import describe_category, has_organisations, list_votes_open_to
 from bot.facts.votes import find_voting_unit
 from bot.people.cards import directory as cards
@@ -59,7 +59,10 @@ def list_people(ctx: Context) -> Reply:
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
     if organisation := ctx.tx.organisations.find_by_name(query):
         return _show_organisation(ctx, organisation)
-    hits = list(search_directory(ctx.tx, query, by_email=is_secretary))
+    found = search_directory(ctx.tx, query, by_email=is_secretary)
+    # Without a query all organisations match, and they can be counted without reading them.
+    hits = list(found if query else islice(found, MAX_HITS_IN_MENU))
+    hit_count = len(hits) if query else ctx.tx.directory.count_organisations()
     if query and not hits:
         raise Refusal("No person or organisation called “{words}” was found.", words=query).offer(
             "People", "people"
@@ -74,7 +77,7 @@ def list_people(ctx: Context) -> Reply:
         title = cards.describe_directory_size(ctx.tx, ctx.l10n)
     return ctx.show(
         title,
-        *_render_hits(ctx, hits),
+        *_render_hits(ctx, hits, hit_count),
         ctx.l10n.paragraph(Link(ctx.l10n.words("See all on one page"), f"{ctx.url}/people")),
         ctx.button("Invite a person", "invite") if is_secretary else None,
         ctx.button("Add an organisation", "add organisation", form=True)
@@ -84,7 +87,7 @@ def list_people(ctx: Context) -> Reply:
     )
 
 
-def _render_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iterator[Element]:
+def _render_hits(ctx: Context, hits: Sequence[Hit], hit_count: int) -> Iterator[Element]:
     limit = MAX_HITS_IN_CHAT if ctx.in_chat else MAX_HITS_ON_PAGE
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
     for entry, matching_people in hits[:limit]:
@@ -93,8 +96,8 @@ def _render_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> It
             yield from cards.render_people(ctx.tx, matching_people, ctx.l10n, with_address=is_secretary)
         else:
             yield cards.render_organisation_line(entry, ctx.l10n)
-    yield from ctx.l10n.count_more(len(hits) - limit)
-    if ctx.in_chat and 0 < len(hits) <= MAX_HITS_IN_MENU:
+    yield from ctx.l10n.count_more(hit_count - limit)
+    if ctx.in_chat and 0 < hit_count <= MAX_HITS_IN_MENU:
         names = (entry.organisation.name for entry, _ in hits)
         buttons = tuple(Button(name, "people", (name,)) for name in names)
         yield Actions(buttons, menu=ctx.l10n.words("View an organisation"))
