@@ -88,6 +88,8 @@ def _forecast_schedule(
     """
     history = find_history(tx, schedule)
     current_readers = _list_readers(tx, schedule, history, reader_id, can_send_email=can_send_email)
+    if not current_readers:
+        return
     future_history = _extend_history(history, current_readers, tx.now, until)
     future_readers = _list_readers(tx, schedule, future_history, reader_id, can_send_email=can_send_email)
     for recipient, times in future_readers:
@@ -110,12 +112,10 @@ def _list_readers(
     can_send_email: bool,
 ) -> list[_Timetable]:
     """Returns the readers who can be reached, each with their times. `reader_id` limits them to one."""
-    audience = list_audience(tx, schedule, history, at=schedule.deadline.at, can_send_email=can_send_email)
-    reached = (
-        candidate
-        for candidate, reachability in audience
-        if reachability.is_reachable and reader_id in (None, candidate.member.id)
+    audience = list_audience(
+        tx, schedule, history, at=schedule.deadline.at, reader_id=reader_id, can_send_email=can_send_email
     )
+    reached = (candidate for candidate, reachability in audience if reachability.is_reachable)
     return list(list_reader_times(tx, schedule, reached))
 
 
