@@ -5,7 +5,7 @@ heading, such as “In the room” or “Apologies”. Their recorded `presence`
 are “unmarked”, and their answer to “Are you coming?” decides.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meeting_progress import is_under_way
@@ -49,19 +49,24 @@ _HEADING_ORDER = (
 )
 _COUNTED_FOR_VISITORS = (_APOLOGIES, _GUESTS, _EXPECTED_GUESTS)
 
+type _Groups = Mapping[str, Sequence[Participant]]
+"""The participants by untranslated heading, in display order and without empty headings."""
+
 
 def render_participants(
-    tx: Transaction, meeting: Meeting, l10n: Localizer, *, with_names: bool
+    tx: Transaction, meeting: Meeting, l10n: Localizer, *, with_names: bool, is_brief: bool = False
 ) -> list[Element]:
-    """Renders how many have signed up and are present, followed by the names or by more numbers."""
+    """Renders how many have signed up and are present, followed by the names or by more numbers.
+
+    With `is_brief`, it has the names only if they are few.
+    """
+    groups = _group_participants(tx, meeting)
+    if is_brief and sum(map(len, groups.values())) > MAX_INLINE_PARTICIPANTS:
+        with_names = False
     return [
         *render_registrations(tx, meeting, l10n, with_breakdown=not with_names),
         *render_attendance(tx, meeting, l10n, with_breakdown=not with_names),
-        *(
-            render_participant_names(tx, meeting, l10n)
-            if with_names
-            else render_apology_and_guest_counts(tx, meeting, l10n)
-        ),
+        *(_render_names(tx, meeting, groups, l10n) if with_names else _render_counts(groups, l10n)),
     ]
 
 
@@ -69,24 +74,27 @@ def render_participant_list(tx: Transaction, meeting: Meeting, l10n: Localizer) 
     """Renders the list for the meeting's page, which shows the number of sign-ups itself."""
     return [
         *render_attendance(tx, meeting, l10n, with_breakdown=False),
-        *render_participant_names(tx, meeting, l10n),
+        *_render_names(tx, meeting, _group_participants(tx, meeting), l10n),
     ]
 
 
-def render_participant_names(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
+def _render_names(tx: Transaction, meeting: Meeting, groups: _Groups, l10n: Localizer) -> list[Element]:
     """Renders each heading with the names of its participants."""
     pairs = [
         (
             f"{l10n.words(label).capitalize()} ({len(rows)})",
             ", ".join(format_participant(r, l10n) for r in rows),
         )
-        for label, rows in _group_participants(tx, meeting).items()
+        for label, rows in groups.items()
     ]
     return [*([l10n.fields(pairs)] if pairs else []), *render_proxies(tx, meeting, l10n)]
 
 
 def render_apology_and_guest_counts(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    groups = _group_participants(tx, meeting)
+    return _render_counts(_group_participants(tx, meeting), l10n)
+
+
+def _render_counts(groups: _Groups, l10n: Localizer) -> list[Element]:
     pairs = [
         (l10n.words(label), str(len(groups[label]))) for label in _COUNTED_FOR_VISITORS if label in groups
     ]
@@ -99,8 +107,7 @@ def format_participant(participant: Participant, l10n: Localizer) -> str:
     return participant.name or participant.organisation or l10n.words("a guest")
 
 
-def _group_participants(tx: Transaction, meeting: Meeting) -> dict[str, Sequence[Participant]]:
-    """Returns the participants by untranslated heading, in display order and without empty headings."""
+def _group_participants(tx: Transaction, meeting: Meeting) -> _Groups:
     is_over = not (meeting.is_ahead(tx.now) or is_under_way(meeting, tx.now))
     unattended = list_unattended(tx, meeting)  # signed up, although none of their people is expected
     groups: dict[str, list[Participant]] = {label: [] for label in _HEADING_ORDER}
