@@ -31,6 +31,8 @@ GUIDES = (
     "voting",
     "club",
     "club-evening",
+    "coalition",
+    "polls",
     "meeting",
     "reminders",
     "secretariat",
@@ -114,7 +116,7 @@ def test_an_example_is_understood_and_accepted(
         prepare(office)
         if page == "club":
             elect_treasurer(office)
-        if page == "members":
+        if page in {"members", "polls"}:
             types(office, "poll Lunch? Pizza, Curry")
         if page == "secretariat":
             office.do(lambda tx: tx.files.attach("update:1", tx.files.add(1, "room.jpg").id))

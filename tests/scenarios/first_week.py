@@ -11,7 +11,7 @@ from tests.scenarios.installation import LIST, PEOPLE, Week, install
 from tests.scenarios.web_person import WebPerson
 from tests.standins.mail import read_text
 
-PAGE = (ROOT / "docs" / "first-week.md").read_text("utf-8")
+PAGE = (ROOT / "docs" / "coalition-first-week.md").read_text("utf-8")
 COMMUNITY = PAGE.partition("```yaml\n")[2].partition("```")[0]
 
 

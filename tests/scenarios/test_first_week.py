@@ -12,7 +12,7 @@ from tests.scenarios.people import tidy
 from tests.scenarios.web_person import WebPerson
 
 ENDORSING = (ROOT / "docs" / "leads.md").read_text("utf-8").partition("## Get your work endorsed")[2]
-STEPS = tidy(PAGE.partition("\n### Day 1")[2].partition("\n## After that")[0] + ENDORSING.partition("\n#")[0])
+STEPS = tidy(PAGE.partition("\n## Day 1")[2].partition("\n## After that")[0] + ENDORSING.partition("\n#")[0])
 
 
 def test_the_first_week_goes_as_its_page_says(forker: Forker, tmp_path: Path) -> None:
