@@ -73,7 +73,7 @@ lint: .venv/.development
 	$(BIN)/mypy --python-version 3.11 manifest/verify.py
 	$(BIN)/lint-imports
 
-# Benchmarks, compared with the stock SDKs: half an hour. Only one: make bench ARGS=slack
+# Benchmarks, compared with the stock SDKs: over half an hour. Only one: make bench ARGS=slack
 bench: .venv/.development
 	$(BIN)/python -m bench $(ARGS)
 

@@ -12,7 +12,19 @@ from typing import Any
 
 import uvloop
 
-from bench import announcing, files, growth, hall, pages, presses, private, redrawing, starting, storm
+from bench import (
+    announcing,
+    features,
+    files,
+    growth,
+    hall,
+    pages,
+    presses,
+    private,
+    redrawing,
+    starting,
+    storm,
+)
 from bench.bench import VOTERS, Bench, Figure, format_table
 from bench.processes import ROOT
 
@@ -26,6 +38,7 @@ FAMILIES: dict[str, Callable[[Bench], Coroutine[Any, Any, list[Figure]]]] = {
     "storm": storm.measure,
     "announcing": announcing.measure,
     "growth": growth.measure,
+    "features": features.measure,
     "redrawing": redrawing.measure,
     "pages": pages.measure,
     "hall": hall.measure,
