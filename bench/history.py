@@ -26,7 +26,7 @@ from bot.minutes.versions import draft_minutes
 from bot.ports import Store, Transaction
 from bot.ports.viewed_store import viewed_by
 from bot.ports.viewers import EVERYTHING
-from bot.requests import ConversationKey, Hints, Request
+from bot.requests import ConversationKey, Hints, Reply, Request
 from bot.service.after_vote import AFTER_VOTE_HOOKS
 from bot.service.dispatch import Dispatch
 from bot.votes.closing import close_vote
@@ -102,7 +102,8 @@ class History:
             reply = self._run(self._send(press))
             require(not reply.refused, f"a ballot was refused: {reply.view}")
 
-    async def _send(self, request: Request) -> object:
+    async def _send(self, request: Request) -> Reply:
+        """`run` needs a coroutine, and a `Dispatch` promises only an awaitable."""
         return await self._dispatch(request)
 
     def add_past(self, years: int) -> None:
